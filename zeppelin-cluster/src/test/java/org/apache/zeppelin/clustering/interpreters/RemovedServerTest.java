@@ -43,7 +43,7 @@ public class RemovedServerTest extends ProcessServers {
     nodes.get(1).servers.drain(first.id, Drain.STAY);
     TestNodes.await("the server is drained", () -> first.servers.drain().isPresent());
     String left = refusal(() -> control(1).remove(first.id));
-    assertTrue(left, left.contains("0 notes and 1 processes"));
+    assertTrue(left, left.contains("0 notes, 1 processes and 0 running paragraphs"));
     TestNodes.await(
         "the server manages no process", () -> first.cluster.giveAway(Drain.STAY, false) == 0);
 
