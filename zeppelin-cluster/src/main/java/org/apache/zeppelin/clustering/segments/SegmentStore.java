@@ -97,8 +97,13 @@ public final class SegmentStore {
     return files;
   }
 
+  /** True if a note with this id can be stored. All ids that Zeppelin creates can. */
+  public static boolean isNoteId(String noteId) {
+    return NOTE_ID.matcher(noteId).matches();
+  }
+
   private Path folder(String noteId) {
-    if (!NOTE_ID.matcher(noteId).matches()) {
+    if (!isNoteId(noteId)) {
       throw new IllegalArgumentException("'" + noteId + "' cannot be the id of a note");
     }
     return directory.resolve(noteId);
@@ -120,7 +125,7 @@ public final class SegmentStore {
   public List<String> notes() throws IOException {
     return files(directory).stream()
         .map(folder -> folder.getFileName().toString())
-        .filter(name -> NOTE_ID.matcher(name).matches())
+        .filter(SegmentStore::isNoteId)
         .collect(Collectors.toList());
   }
 

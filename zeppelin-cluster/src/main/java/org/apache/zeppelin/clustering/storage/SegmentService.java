@@ -79,6 +79,10 @@ final class SegmentService implements SegmentCalls {
 
   @Override
   public void storeSegment(SegmentCall call) throws TException {
+    if (!SegmentStore.isNoteId(call.getNoteId())) {
+      // The check of such a note would fail in every run, and this disk would never be complete.
+      throw new RefusedException("Invalid segment: the id of the note is not a file name");
+    }
     try {
       limited(stores, () -> store(call));
     } finally {

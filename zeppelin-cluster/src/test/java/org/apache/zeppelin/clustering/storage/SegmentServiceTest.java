@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
+import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
@@ -60,6 +61,19 @@ public class SegmentServiceTest {
     assertEquals(List.of(NOTE), servers.store().notes());
     upkeep.run(servers.metadata());
     assertEquals(List.of(), servers.store().notes());
+  }
+
+  @Test
+  public void aSegmentWithAnInvalidNoteIdLeavesTheDiskComplete() throws Exception {
+    SegmentServers servers = new SegmentServers(folder.newFolder());
+    SegmentUpkeep upkeep = new SegmentUpkeep(servers.disk(), servers.transfer());
+    SegmentService service =
+        new SegmentService(servers.disk(), servers.transfer(), upkeep, 1, 1_000);
+    SegmentCall call =
+        new SegmentCall("n (1)", Pointers.to(segment.ref()), "b").setContent(segment.content());
+    assertThrows(RefusedException.class, () -> service.storeSegment(call));
+    upkeep.run(servers.metadata());
+    assertEquals(0, upkeep.state().getIncompleteNotes());
   }
 
   @Test(timeout = 60_000)

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -84,13 +85,11 @@ final class NoteCopier {
         taken++) {
       NoteInfo info = notes.next();
       try {
-        Note note =
-            storage.former().get(info.getId(), info.getPath(), AuthenticationInfo.ANONYMOUS);
-        note.setPath(info.getPath());
+        Note note = read(info);
         chars += note.toJson().length();
         read.put(info.getId(), note);
       } catch (IOException | RuntimeException e) {
-        report(info.getId(), e);
+        report(info.getId(), info.getPath(), e);
       }
     }
     Collection<String> left = read.keySet();
@@ -104,15 +103,28 @@ final class NoteCopier {
                   unfinished.add(noteId);
                 }
               })
-          .forEach(this::report);
+          .forEach((noteId, failure) -> report(noteId, read.get(noteId).getPath(), failure));
       left = unfinished;
     }
     return taken;
   }
 
-  private void report(String noteId, Exception failure) {
+  private Note read(NoteInfo info) throws IOException {
+    if (!SegmentStore.isNoteId(info.getId())) {
+      throw new IOException(
+          "The name of the file must end with '_', an id of letters and digits, and '.zpln'."
+              + " Rename the file");
+    }
+    Note note = storage.former().get(info.getId(), info.getPath(), AuthenticationInfo.ANONYMOUS);
+    // A file that was copied by hand contains the id of its original.
+    note.setId(info.getId());
+    note.setPath(info.getPath());
+    return note;
+  }
+
+  private void report(String noteId, String path, Exception failure) {
     if (reported.add(noteId)) {
-      LOGGER.warn("Note not imported note={}", noteId, failure);
+      LOGGER.warn("Note not imported note={} path={}", noteId, path, failure);
     }
   }
 

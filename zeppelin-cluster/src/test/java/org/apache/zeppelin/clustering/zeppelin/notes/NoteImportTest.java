@@ -173,7 +173,10 @@ public class NoteImportTest {
       throw new IOException("damaged");
     }
     Note note = mock(Note.class);
-    when(note.getId()).thenReturn(noteId);
+    when(note.getId()).thenReturn(noteId.replace("copy-of-", ""));
+    doAnswer(call -> when(note.getId()).thenReturn(call.getArgument(0)))
+        .when(note)
+        .setId(anyString());
     when(note.toJson()).thenReturn("x".repeat(noteId.startsWith("large") ? 5 << 20 : 100));
     doAnswer(call -> when(note.getPath()).thenReturn(call.getArgument(0)))
         .when(note)
@@ -228,6 +231,22 @@ public class NoteImportTest {
     imports.attempt();
     NoteImport.requireComplete(metadata);
     assertEquals(2, state.list(Keys.PATH_PREFIX).size());
+  }
+
+  /** Zeppelin 0.10 reads the id of the original from the file. */
+  @Test
+  public void aFileThatWasCopiedByHandIsImportedWithTheIdInItsName() throws IOException {
+    notes.put("copy-of-n1", new NoteInfo("copy-of-n1", "/copy"));
+    imports.attempt();
+    assertEquals(List.of("/copy", "/one", "/two"), paths());
+    NoteImport.requireComplete(metadata);
+  }
+
+  @Test
+  public void aNoteWhoseIdIsNoFileNameIsNotSentToOtherServers() {
+    notes.put("n1 (1)", new NoteInfo("n1 (1)", "/copy"));
+    assertFalse(imports.attempt());
+    assertEquals(List.of("/one", "/two"), paths());
   }
 
   /** They are from two servers. */
