@@ -150,20 +150,26 @@ final class NotePaths {
   private void changeFolder(
       String folder, List<Command> requireLock, Function<Entry, List<Command>> change)
       throws IOException {
-    List<Command> commands = new ArrayList<>();
-    int notes = 0;
-    for (Entry entry : await(metadata.list(Keys.PATH_PREFIX))) {
-      if (path(entry).startsWith(folder + "/")) {
-        commands.addAll(change.apply(entry));
-        notes++;
-        if (notes % NOTES_PER_REQUEST == 0) {
-          commit(commands, requireLock);
-          commands.clear();
+    List<Entry> notes = new ArrayList<>(await(metadata.list(Keys.PATH_PREFIX)));
+    notes.removeIf(entry -> !path(entry).startsWith(folder + "/"));
+    for (int done = 0; done < notes.size(); done += NOTES_PER_REQUEST) {
+      List<Command> commands = new ArrayList<>();
+      notes.stream().skip(done).limit(NOTES_PER_REQUEST).map(change).forEach(commands::addAll);
+      try {
+        commit(commands, requireLock);
+      } catch (IOException e) {
+        if (done == 0) {
+          throw e;
         }
+        throw new IOException(
+            "Only "
+                + done
+                + " of the "
+                + notes.size()
+                + " notes in the folder were changed: this server lost its connection to the"
+                + " cluster. Repeat the action for the other notes",
+            e);
       }
-    }
-    if (!commands.isEmpty()) {
-      commit(commands, requireLock);
     }
   }
 

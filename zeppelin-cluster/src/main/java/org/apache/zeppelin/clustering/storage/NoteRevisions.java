@@ -131,7 +131,7 @@ final class NoteRevisions {
         }
         StoredRevision revision = revision(noteId, last, name);
         revisions.add(revision);
-        if (save(noteId, claim, last, list, revisions) == NoteSave.Step.SAVED) {
+        if (PointerSaves.isSaved(save(noteId, claim, last, list, revisions))) {
           return Optional.of(revision);
         }
         texts.forget(noteId);
@@ -140,7 +140,7 @@ final class NoteRevisions {
       texts.forget(noteId);
       throw new IOException(e.getMessage(), e);
     }
-    throw new IOException("another server has opened the note, or the note was removed");
+    throw new IOException("other saves of the note came first");
   }
 
   private boolean isLatest(String noteId, StoredRevision revision, SavedText last)

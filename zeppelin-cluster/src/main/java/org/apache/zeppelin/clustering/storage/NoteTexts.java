@@ -29,7 +29,7 @@ final class NoteTexts {
 
   private static final Logger LOG = LoggerFactory.getLogger(NoteTexts.class);
 
-  /** A save is built anew only if a save before it was committed late, so one more is enough. */
+  /** A save is built again each time that an earlier save turns out to be committed late. */
   private static final int ATTEMPTS = 10;
 
   /** More than the segments of one text. */
@@ -74,15 +74,11 @@ final class NoteTexts {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
         SavedText last = replaced(noteId, latest);
-        switch (save(noteId, claim, with, text, last)) {
-          case SAVED:
-            return;
-          case NOT_OWNER:
-            throw new IOException("another server has opened the note, or the note was removed");
-          default:
-            recent.remove(noteId);
-            latest = true;
+        if (PointerSaves.isSaved(save(noteId, claim, with, text, last))) {
+          return;
         }
+        recent.remove(noteId);
+        latest = true;
       } catch (MetadataException e) {
         recent.remove(noteId);
         throw new IOException(e.getMessage(), e);

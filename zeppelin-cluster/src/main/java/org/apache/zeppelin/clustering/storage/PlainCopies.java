@@ -125,9 +125,10 @@ final class PlainCopies implements AutoCloseable {
    */
   String copyAll(MetadataView view) {
     List<String> problems = copy(view, true, Long.MAX_VALUE);
-    return problems.isEmpty()
-        ? ""
-        : problems.size() + " notes were not copied, the first is " + problems.get(0);
+    if (problems.size() > 1) {
+      return problems.size() + " errors, the first is " + problems.get(0);
+    }
+    return String.join("", problems);
   }
 
   /** Copies all notes that have changed, but begins none after 10 s. */

@@ -36,7 +36,7 @@ final class PointerSaves {
   private final SegmentSenders senders;
   private final RecentTexts recent;
 
-  /** Rises with each save of this server, also if it fails, so no two segments of a claim meet. */
+  /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
 
   /**
@@ -95,6 +95,18 @@ final class PointerSaves {
     NoteSave save = NoteSave.unchanged(noteId, claim, last.version(), last.pointer());
     commit(save, noteId, with, last);
     return save.step();
+  }
+
+  /**
+   * Returns false if the save must be built again on the latest pointer.
+   *
+   * @throws IOException if this server does not own the note; the message is a clause
+   */
+  static boolean isSaved(NoteSave.Step result) throws IOException {
+    if (result == NoteSave.Step.NOT_OWNER) {
+      throw new IOException("another server has opened the note, or the note was removed");
+    }
+    return result == NoteSave.Step.SAVED;
   }
 
   private void commit(NoteSave save, String noteId, List<Command> with, SavedText next) {

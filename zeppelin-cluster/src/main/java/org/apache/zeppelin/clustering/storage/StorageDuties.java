@@ -103,7 +103,7 @@ final class StorageDuties implements Runnable {
       commands = Replicas.create(UUID.randomUUID().toString(), members);
     }
     if (!commands.isEmpty()) {
-      LOG.info("Replicas or import of notes change voters={}", members.voters());
+      LOG.info("Update the replicas and importers of notes voters={}", members.voters());
       // After a conflict, the next call starts from the present entry.
       Blocking.await(metadata.commit(commands));
     }

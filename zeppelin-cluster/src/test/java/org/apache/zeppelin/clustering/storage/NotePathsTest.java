@@ -2,12 +2,16 @@
 package org.apache.zeppelin.clustering.storage;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +88,19 @@ public class NotePathsTest {
   public void aNoteThatWasJustSavedMovesWithItsFolder() throws IOException {
     paths.moveFolder("/team", "/group", List.of());
     assertEquals(List.of(put("/group/plan")), committed);
+  }
+
+  @Test
+  public void errorSaysHowManyNotesOfALargeFolderWereChanged() {
+    when(metadata.list(Keys.PATH_PREFIX))
+        .thenReturn(CompletableFuture.completedFuture(Collections.nCopies(3_001, SAVED)));
+    doReturn(CompletableFuture.completedFuture(new Result(ResultCode.OK, 10)))
+        .doReturn(CompletableFuture.completedFuture(new Result(ResultCode.CONFLICT, 11)))
+        .when(metadata)
+        .commit(any());
+    String message =
+        assertThrows(IOException.class, () -> paths.removeFolder("/team", List.of())).getMessage();
+    assertTrue(message, message.startsWith("Only 3000 of the 3001 notes"));
   }
 
   @Test
