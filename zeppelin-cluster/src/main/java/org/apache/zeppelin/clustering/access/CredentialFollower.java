@@ -3,14 +3,11 @@ package org.apache.zeppelin.clustering.access;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -54,16 +51,7 @@ public final class CredentialFollower implements AutoCloseable {
             executor.execute(CredentialFollower.this::adopt);
           }
         });
-    watch =
-        metadata.watch(
-            new MetadataListener() {
-              @Override
-              public void changed(
-                  long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                follow(key);
-              }
-            });
-    watch.start().list(Keys.CREDENTIAL_PREFIX).forEach(entry -> follow(entry.getKey()));
+    watch = EntryFollower.start(metadata, Keys.CREDENTIAL_PREFIX, executor, this::copy);
   }
 
   private void adopt() {
@@ -83,17 +71,7 @@ public final class CredentialFollower implements AutoCloseable {
     }
   }
 
-  /**
-   * Schedules an update. It reads the committed value when it runs, so the order of updates is
-   * irrelevant.
-   */
-  private void follow(String key) {
-    if (key.startsWith(Keys.CREDENTIAL_PREFIX) && !executor.isShutdown()) {
-      executor.execute(() -> followNow(key.substring(Keys.CREDENTIAL_PREFIX.length())));
-    }
-  }
-
-  private void followNow(String user) {
+  private void copy(String user) {
     try {
       local.follow(user, shared.local(user));
     } catch (IOException | RuntimeException e) {

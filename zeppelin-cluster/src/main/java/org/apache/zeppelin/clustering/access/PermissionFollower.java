@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,33 +42,17 @@ public final class PermissionFollower implements AutoCloseable {
   }
 
   public void start() {
-    watch =
-        metadata.watch(
-            new MetadataListener() {
-              @Override
-              public void changed(
-                  long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                follow(key);
-              }
-            });
-    watch.start().list(Keys.PERMISSION_PREFIX).forEach(entry -> follow(entry.getKey()));
+    watch = EntryFollower.start(metadata, Keys.PERMISSION_PREFIX, executor, this::copy);
   }
 
-  /**
-   * Schedules an update. It reads the committed value when it runs, so the order of updates is
-   * irrelevant.
-   */
-  private void follow(String key) {
-    if (key.startsWith(Keys.PERMISSION_PREFIX) && !executor.isShutdown()) {
-      executor.execute(() -> followNow(key));
-    }
-  }
-
-  private void followNow(String key) {
+  private void copy(String noteId) {
     try {
       local.follow(
-          key.substring(Keys.PERMISSION_PREFIX.length()),
-          metadata.local().get(key).map(e -> Permission.of(e.getValue().getPermission())));
+          noteId,
+          metadata
+              .local()
+              .get(Keys.permission(noteId))
+              .map(e -> Permission.of(e.getValue().getPermission())));
       if (!shows) {
         shows = true;
         executor.schedule(this::show, SHOW_MILLIS, TimeUnit.MILLISECONDS);
@@ -81,7 +62,7 @@ public final class PermissionFollower implements AutoCloseable {
         executor.schedule(this::save, SAVE_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (RuntimeException e) {
-      LOGGER.warn("Permissions not copied to Zeppelin's own store key={}", key, e);
+      LOGGER.warn("Permissions not copied to Zeppelin's own store note={}", noteId, e);
     }
   }
 

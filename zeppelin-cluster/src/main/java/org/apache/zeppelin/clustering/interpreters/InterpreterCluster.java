@@ -146,8 +146,11 @@ public final class InterpreterCluster implements AutoCloseable {
         new ProcessWatch(metadata, id, changes, manager, succession, managed, local.groups(), lost);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     OrphanSweep orphans = new OrphanSweep(metadata, servers, local, managed);
+    ProcessRenewal renewal =
+        new ProcessRenewal(metadata, servers, managed, manager, entries, succession);
     this.checks =
-        new ProcessChecks(servers, manager, succession, retirement, claims, orphans, executor);
+        new ProcessChecks(
+            servers, manager, succession, renewal, retirement, claims, orphans, executor);
   }
 
   /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,13 +13,7 @@ final class LostProcesses {
   private final Map<String, Loss> byGroup;
 
   LostProcesses(int capacity) {
-    this.byGroup =
-        new LinkedHashMap<>() {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Loss> eldest) {
-            return size() > capacity;
-          }
-        };
+    this.byGroup = BoundedMap.fifo(capacity);
   }
 
   private static final class Loss {

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +23,7 @@ public final class ProcessRuns {
 
   ProcessRuns(int groups, int runsPerGroup) {
     this.runsPerGroup = runsPerGroup;
-    this.groups = lately(groups);
+    this.groups = BoundedMap.lru(groups);
   }
 
   /** Runs in the process of one group. */
@@ -32,17 +31,8 @@ public final class ProcessRuns {
     private final Map<List<String>, String> userByRun;
 
     private Group(int runs) {
-      userByRun = lately(runs);
+      userByRun = BoundedMap.lru(runs);
     }
-  }
-
-  private static <K, V> Map<K, V> lately(int capacity) {
-    return new LinkedHashMap<>(16, 0.75f, true) {
-      @Override
-      protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-        return size() > capacity;
-      }
-    };
   }
 
   synchronized void started(RunParam run) {

@@ -244,58 +244,6 @@ final class ProcessSuccession {
   }
 
   /**
-   * Assigns the managed processes to the new session after the old one has ended.
-   *
-   * @throws MetadataException if the outcome is unknown; call this again then
-   */
-  void keepUnder(String session) {
-    for (ManagedProcess process : managed.all()) {
-      try {
-        keepUnder(session, process);
-      } catch (StaleException e) {
-        Optional<Entry> now = Blocking.await(metadata.get(process.entry().getKey()));
-        if (now.filter(entry -> isTakenOver(process, entry)).isPresent()) {
-          movedAway(process.interpreterGroupId(), now.get());
-        } else if (now.filter(entry -> isKept(process, entry)).isPresent()) {
-          // An earlier attempt timed out, but was applied.
-          process.refresh(now.get());
-          keepRefreshed(session, process);
-        } else {
-          manager.stop(process, "another server has changed its entry");
-        }
-      }
-    }
-  }
-
-  private void keepUnder(String session, ManagedProcess process) throws StaleException {
-    process.change(
-        entry ->
-            changes.commitAsManager(
-                entry, now -> ProcessCommands.managedBy(now, servers.id(), session)));
-  }
-
-  private void keepRefreshed(String session, ManagedProcess process) {
-    try {
-      keepUnder(session, process);
-    } catch (StaleException e) {
-      LOGGER.info("Process entry changed again group={}", process.interpreterGroupId(), e);
-    }
-  }
-
-  private boolean isKept(ManagedProcess process, Entry now) {
-    return now.getEpoch() == process.epoch()
-        && now.getValue().getProcess().getState() == ProcessState.RUNNING
-        && now.getValue().getProcess().getManager().equals(servers.id());
-  }
-
-  private boolean isTakenOver(ManagedProcess process, Entry now) {
-    ProcessEntry entry = now.getValue().getProcess();
-    return now.getEpoch() == process.epoch()
-        && entry.getState() == ProcessState.RUNNING
-        && !entry.getManager().equals(servers.id());
-  }
-
-  /**
    * Takes back the processes that this server managed before it restarted, unless another server
    * has taken them over.
    */

@@ -3,8 +3,6 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -33,14 +31,7 @@ final class RemovedNotes implements MetadataListener {
   private final String serverId;
   private final ProcessUse use;
   private final Executor executor;
-  private final Set<String> removed =
-      Collections.newSetFromMap(
-          new LinkedHashMap<>() {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-              return size() > REMEMBERED;
-            }
-          });
+  private final Set<String> removed = Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED));
 
   /**
    * @param executor runs calls that block

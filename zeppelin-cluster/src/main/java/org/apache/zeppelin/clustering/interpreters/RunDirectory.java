@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,13 +17,7 @@ final class RunDirectory {
   private final Map<Run, String> serverByRun;
 
   RunDirectory(int capacity) {
-    this.serverByRun =
-        new LinkedHashMap<>() {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<Run, String> eldest) {
-            return size() > capacity;
-          }
-        };
+    this.serverByRun = BoundedMap.fifo(capacity);
   }
 
   synchronized void started(String noteId, String paragraphId, String server) {

@@ -8,11 +8,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.threads.StripedLocks;
 
 /** The claims of this server on notes. Any thread may call. */
 final class NoteClaims {
-
-  private static final int LOCKS = 64;
 
   private final Supplier<Optional<String>> ownSession;
   private final Map<String, Claim> owned = new ConcurrentHashMap<>();
@@ -20,7 +19,7 @@ final class NoteClaims {
   /** Claimed notes that are still being read, or are not in the list of notes yet. */
   private final Set<String> taking = ConcurrentHashMap.newKeySet();
 
-  private final Object[] locks = new Object[LOCKS];
+  private final StripedLocks locks = new StripedLocks();
   private volatile String lost = "";
 
   /**
@@ -28,9 +27,6 @@ final class NoteClaims {
    */
   NoteClaims(Supplier<Optional<String>> ownSession) {
     this.ownSession = ownSession;
-    for (int i = 0; i < LOCKS; i++) {
-      locks[i] = new Object();
-    }
   }
 
   /** A claim on one note. */
@@ -55,7 +51,7 @@ final class NoteClaims {
 
   /** A thread holds this monitor while it claims or releases the note, or needs its claim. */
   Object monitor(String noteId) {
-    return locks[Math.floorMod(noteId.hashCode(), LOCKS)];
+    return locks.of(noteId);
   }
 
   Optional<Claim> get(String noteId) {

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,6 @@ public final class SegmentStore {
   private static final Pattern NOTE_ID = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,127}");
   private static final String UNFINISHED = ".unfinished";
   private static final String DAMAGED = ".damaged";
-  private static final int LOCKS = 64;
 
   /** Reads from an open segment. */
   @FunctionalInterface
@@ -56,7 +55,7 @@ public final class SegmentStore {
    * threads only when it is on disk (fsync), and no directory is deleted while a file is moved
    * there.
    */
-  private final Object[] locks = new Object[LOCKS];
+  private final StripedLocks locks = new StripedLocks();
 
   private final AtomicInteger damagedFiles = new AtomicInteger();
 
@@ -74,7 +73,6 @@ public final class SegmentStore {
     this.unfinished = directory.resolve(UNFINISHED);
     this.reserve = new DiskReserve(directory, freeMinBytes);
     this.disk = disk;
-    Arrays.setAll(locks, i -> new Object());
     Files.createDirectories(directory.toAbsolutePath().getParent());
     disk.createDirectory(directory);
     disk.createDirectory(unfinished);
@@ -117,10 +115,6 @@ public final class SegmentStore {
     return file.resolveSibling(file.getFileName() + DAMAGED);
   }
 
-  private Object lock(String noteId) {
-    return locks[Math.floorMod(noteId.hashCode(), LOCKS)];
-  }
-
   /** The ids of the notes that have segments on this server. */
   public List<String> notes() throws IOException {
     return files(directory).stream()
@@ -145,7 +139,7 @@ public final class SegmentStore {
   /** True if the segment is on disk. Its content is not checked. */
   public boolean has(String noteId, SegmentRef segment) {
     Path file = file(noteId, segment.id());
-    synchronized (lock(noteId)) {
+    synchronized (locks.of(noteId)) {
       return file.toFile().length() == segment.length();
     }
   }
@@ -171,7 +165,7 @@ public final class SegmentStore {
   /** Moves a file whose content is complete and on disk to its final name. */
   void add(String noteId, SegmentRef segment, Path complete) throws IOException {
     Path file = file(noteId, segment.id());
-    synchronized (lock(noteId)) {
+    synchronized (locks.of(noteId)) {
       if (has(noteId, segment)) {
         return;
       }
@@ -194,7 +188,7 @@ public final class SegmentStore {
    */
   public void delete(String noteId, SegmentId segment) throws IOException {
     Path file = file(noteId, segment);
-    synchronized (lock(noteId)) {
+    synchronized (locks.of(noteId)) {
       Files.deleteIfExists(file);
       Files.deleteIfExists(damaged(file));
       try {
@@ -273,7 +267,7 @@ public final class SegmentStore {
     if (matches(file, segment)) {
       return;
     }
-    synchronized (lock(noteId)) {
+    synchronized (locks.of(noteId)) {
       // Another thread may have stored a copy or renamed the file.
       if (matches(requireFile(noteId, segment), segment)) {
         return;

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.segments.SegmentWriter;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,6 @@ final class SegmentTransfer {
   static final int PART_BYTES = 4 << 20;
 
   private static final long MILLIS_PER_PART = 4_000;
-  private static final int LOCKS = 64;
 
   private final String self;
   private final NoteDisk disk;
@@ -48,7 +48,7 @@ final class SegmentTransfer {
   private final Map<SegmentRef, NewSegment> offered = new ConcurrentHashMap<>();
 
   /** Each lock protects some notes, so that a segment is not read twice at the same time. */
-  private final Object[] locks = new Object[LOCKS];
+  private final StripedLocks locks = new StripedLocks();
 
   /**
    * @param callMillis timeout of a call
@@ -58,9 +58,6 @@ final class SegmentTransfer {
     this.disk = disk;
     this.peers = peers;
     this.callMillis = callMillis;
-    for (int i = 0; i < LOCKS; i++) {
-      locks[i] = new Object();
-    }
   }
 
   /**
@@ -180,7 +177,7 @@ final class SegmentTransfer {
     if (store.has(noteId, segment)) {
       return;
     }
-    synchronized (locks[Math.floorMod(noteId.hashCode(), LOCKS)]) {
+    synchronized (locks.of(noteId)) {
       StringBuilder reasons = new StringBuilder();
       Set<String> lacking = new HashSet<>(Set.of(self));
       for (String source : sources) {

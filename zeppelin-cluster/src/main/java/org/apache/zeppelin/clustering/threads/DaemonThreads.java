@@ -34,7 +34,8 @@ public final class DaemonThreads {
     return thread;
   }
 
-  private static ThreadFactory numbered(String name) {
+  /** Creates threads whose names have a number after this name. */
+  public static ThreadFactory numbered(String name) {
     AtomicInteger count = new AtomicInteger();
     return work -> thread(work, name + "-" + count.incrementAndGet());
   }

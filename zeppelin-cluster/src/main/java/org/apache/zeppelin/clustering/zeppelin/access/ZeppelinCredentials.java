@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.zeppelin.clustering.access.LocalCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.user.Credentials;
 import org.apache.zeppelin.user.UserCredentials;
 
@@ -16,7 +17,7 @@ import org.apache.zeppelin.user.UserCredentials;
 @TouchesZeppelin("keep Zeppelin's own credentials as they are committed")
 public final class ZeppelinCredentials implements LocalCredentials {
 
-  private final ThreadLocal<Boolean> following = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag following = new ThreadFlag();
   private volatile Credentials credentials;
   private volatile Map<String, Map<String, String>> before = Map.of();
 
@@ -33,7 +34,7 @@ public final class ZeppelinCredentials implements LocalCredentials {
    * executes the change itself.
    */
   public boolean following() {
-    return following.get();
+    return following.isSet();
   }
 
   @Override
@@ -43,16 +44,15 @@ public final class ZeppelinCredentials implements LocalCredentials {
 
   @Override
   public void follow(String user, Map<String, String> stored) throws IOException {
-    following.set(true);
-    try {
-      boolean same = CredentialJson.stored(credentials.getUserCredentials(user)).equals(stored);
-      if (!same && stored.isEmpty()) {
-        credentials.removeUserCredentials(user);
-      } else if (!same) {
-        credentials.putUserCredentials(user, CredentialJson.credentials(stored));
-      }
-    } finally {
-      following.remove();
+    following.run(() -> copy(user, stored));
+  }
+
+  private void copy(String user, Map<String, String> stored) throws IOException {
+    boolean same = CredentialJson.stored(credentials.getUserCredentials(user)).equals(stored);
+    if (!same && stored.isEmpty()) {
+      credentials.removeUserCredentials(user);
+    } else if (!same) {
+      credentials.putUserCredentials(user, CredentialJson.credentials(stored));
     }
   }
 }

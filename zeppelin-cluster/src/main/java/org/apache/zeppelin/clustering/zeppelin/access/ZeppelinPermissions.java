@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.access.LocalPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteAuth;
@@ -25,7 +26,7 @@ public final class ZeppelinPermissions implements LocalPermissions {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinPermissions.class);
 
   private final ZeppelinRelease zeppelin;
-  private final ThreadLocal<Boolean> following = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag following = new ThreadFlag();
   private volatile AuthorizationService service;
   private volatile Map<String, Permission> before = Map.of();
   private volatile Runnable shown = () -> {};
@@ -77,7 +78,7 @@ public final class ZeppelinPermissions implements LocalPermissions {
    * executes the change itself.
    */
   public boolean following() {
-    return following.get();
+    return following.isSet();
   }
 
   /**
@@ -89,7 +90,10 @@ public final class ZeppelinPermissions implements LocalPermissions {
 
   @Override
   public void follow(String noteId, Optional<Permission> permission) {
-    following.set(true);
+    following.run(() -> copy(noteId, permission));
+  }
+
+  private void copy(String noteId, Optional<Permission> permission) {
     try {
       if (permission.isPresent()) {
         service.createNoteAuth(noteId, AuthenticationInfo.ANONYMOUS);
@@ -102,8 +106,6 @@ public final class ZeppelinPermissions implements LocalPermissions {
       }
     } catch (IOException e) {
       LOGGER.warn("Permissions not copied into Zeppelin note={}", noteId, e);
-    } finally {
-      following.remove();
     }
   }
 
@@ -114,13 +116,10 @@ public final class ZeppelinPermissions implements LocalPermissions {
 
   @Override
   public void save() {
-    following.set(true);
     try {
-      zeppelin.save(service);
+      following.run(() -> zeppelin.save(service));
     } catch (IOException e) {
       LOGGER.warn("Zeppelin's permissions file not written", e);
-    } finally {
-      following.remove();
     }
   }
 }

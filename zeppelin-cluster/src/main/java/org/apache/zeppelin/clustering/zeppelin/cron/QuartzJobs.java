@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.notebook.scheduler.CronJob;
 import org.quartz.CronScheduleBuilder;
 import org.quartz.JobBuilder;
@@ -29,7 +30,7 @@ public final class QuartzJobs {
   private static final Logger LOGGER = LoggerFactory.getLogger(QuartzJobs.class);
   private static final String GROUP = "note";
 
-  private final ThreadLocal<Boolean> running = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag running = new ThreadFlag();
 
   /** Null if Zeppelin schedules no notes. */
   private volatile Scheduler scheduler;
@@ -91,17 +92,12 @@ public final class QuartzJobs {
 
   /** Runs Zeppelin's job on the calling thread, outside the scheduler. */
   void run(String noteId, Map<String, Object> data) {
-    running.set(true);
-    try {
-      new CronJob().execute(context(job(noteId, data)));
-    } finally {
-      running.remove();
-    }
+    running.run(() -> new CronJob().execute(context(job(noteId, data))));
   }
 
   /** True while the calling thread is in {@link #run}. */
   boolean running() {
-    return running.get();
+    return running.isSet();
   }
 
   private static JobExecutionContext context(JobDetail job) {

@@ -14,6 +14,7 @@ import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.ExecutionContext;
@@ -38,7 +39,7 @@ public final class AngularVariables {
   private final ProcessDirectory processes;
   private final InterpreterSettingManager settings;
   private final Predicate<String> owns;
-  private final ThreadLocal<Boolean> attaching = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag attaching = new ThreadFlag();
   private final Map<String, Long> epochsStartedHere = new ConcurrentHashMap<>();
 
   /**
@@ -53,7 +54,7 @@ public final class AngularVariables {
 
   /** True while the calling thread needs a group's process only if it is already running. */
   boolean attaching() {
-    return attaching.get();
+    return attaching.isSet();
   }
 
   /**
@@ -220,17 +221,15 @@ public final class AngularVariables {
     context.setNoteId(process.get().getNoteId());
     context.setInterpreterGroupId(interpreterGroupId);
     ManagedInterpreterGroup group = setting.getOrCreateInterpreterGroup(context);
-    attaching.set(true);
     try {
-      group.getOrCreateInterpreterProcess(process.get().getUserName(), setting.getJavaProperties());
+      String user = process.get().getUserName();
+      attaching.run(() -> group.getOrCreateInterpreterProcess(user, setting.getJavaProperties()));
       if (present == null) {
         // A new group has no variables that the process lacks.
         group.setAngularRegistryPushed(true);
       }
     } catch (IOException e) {
       LOGGER.info("Process not attached group={}: {}", interpreterGroupId, e.getMessage());
-    } finally {
-      attaching.remove();
     }
     return Optional.of(group);
   }

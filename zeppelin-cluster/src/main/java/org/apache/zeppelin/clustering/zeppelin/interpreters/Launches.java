@@ -3,12 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.net.InetAddress;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 
 /**
  * Lists the interpreter processes that this server is launching, at most one per group. Only these
@@ -59,13 +59,7 @@ public final class Launches {
   private static final int REMEMBERED_ADDRESSES = 10_000;
 
   private final Map<String, Launch> byGroup = new ConcurrentHashMap<>();
-  private final Map<String, InetAddress> addressByGroup =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, InetAddress> eldest) {
-          return size() > REMEMBERED_ADDRESSES;
-        }
-      };
+  private final Map<String, InetAddress> addressByGroup = BoundedMap.fifo(REMEMBERED_ADDRESSES);
 
   public Launch begin(String interpreterGroupId, Set<Long> olderPids, boolean impersonates) {
     Launch launch = new Launch(interpreterGroupId, olderPids, impersonates);

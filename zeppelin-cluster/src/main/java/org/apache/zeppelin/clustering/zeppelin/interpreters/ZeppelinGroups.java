@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -42,7 +43,7 @@ public final class ZeppelinGroups implements LocalGroups {
   private final SettingVersions versions;
   private final CurrentParagraph current;
   private final OutdatedGroups outdated = new OutdatedGroups();
-  private final ThreadLocal<Boolean> creatingHere = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag creatingHere = new ThreadFlag();
   private final Map<String, Long> epochsHere = new ConcurrentHashMap<>();
 
   public ZeppelinGroups(
@@ -90,17 +91,12 @@ public final class ZeppelinGroups implements LocalGroups {
   /** Lets Zeppelin start the group's process on this server. */
   RemoteInterpreterProcess createProcess(
       ManagedInterpreterGroup group, String userName, Properties properties) throws IOException {
-    creatingHere.set(true);
-    try {
-      return group.getOrCreateInterpreterProcess(userName, properties);
-    } finally {
-      creatingHere.remove();
-    }
+    return creatingHere.call(() -> group.getOrCreateInterpreterProcess(userName, properties));
   }
 
   /** True while the calling thread starts a process on this server. */
   boolean creatingHere() {
-    return creatingHere.get();
+    return creatingHere.isSet();
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.rpc.JobCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -69,7 +70,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
           1,
           TimeUnit.MINUTES,
           new LinkedBlockingQueue<>(MAX_WAITING),
-          JobPages::daemon,
+          DaemonThreads.numbered("cluster-jobs"),
           new ThreadPoolExecutor.DiscardOldestPolicy());
 
   public JobPages(
@@ -89,12 +90,6 @@ public final class JobPages implements JobCalls, AutoCloseable {
     this.subscriptions = subscriptions;
     this.peers = new Peers(services.metadata(), services.clients());
     this.teller.allowCoreThreadTimeOut(true);
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "cluster-jobs");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**

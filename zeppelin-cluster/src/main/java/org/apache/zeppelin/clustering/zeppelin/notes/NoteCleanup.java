@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.notebook.Note;
@@ -29,7 +30,7 @@ public final class NoteCleanup implements AutoCloseable {
   /** Each removed note whose process hangs occupies one thread until the process ends. */
   private static final int THREADS = 16;
 
-  private final ThreadLocal<Boolean> cleaning = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag cleaning = new ThreadFlag();
   private final ThreadPoolExecutor executor = DaemonThreads.pool("cluster-removed-notes", THREADS);
 
   /**
@@ -40,11 +41,11 @@ public final class NoteCleanup implements AutoCloseable {
    */
   public boolean removed(
       InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
-    if (cleaning.get()) {
+    if (cleaning.isSet()) {
       return false;
     }
     try {
-      executor.execute(() -> clean(interpreters, note, user));
+      executor.execute(() -> cleaning.run(() -> clean(interpreters, note, user)));
     } catch (RejectedExecutionException e) {
       LOGGER.debug("Removed note not cleaned up, server stops note={}", note.getId());
     }
@@ -52,7 +53,6 @@ public final class NoteCleanup implements AutoCloseable {
   }
 
   private void clean(InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
-    cleaning.set(true);
     try {
       for (int i = 0; i < note.getParagraphCount(); i++) {
         Paragraph paragraph = note.getParagraph(i);
@@ -62,8 +62,6 @@ public final class NoteCleanup implements AutoCloseable {
       interpreters.onNoteRemove(note, user);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Removed note not cleaned up in interpreters note={}", note.getId(), e);
-    } finally {
-      cleaning.remove();
     }
   }
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 
 /**
  * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
@@ -9,7 +10,7 @@ import java.io.IOException;
  */
 public final class RecoveringRead {
 
-  private final ThreadLocal<Boolean> keeping = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag keeping = new ThreadFlag();
 
   /** Reads a note. */
   @FunctionalInterface
@@ -18,15 +19,10 @@ public final class RecoveringRead {
   }
 
   <T> T read(Reading<T> reading) throws IOException {
-    keeping.set(true);
-    try {
-      return reading.read();
-    } finally {
-      keeping.remove();
-    }
+    return keeping.call(reading::read);
   }
 
   public boolean inThisThread() {
-    return keeping.get();
+    return keeping.isSet();
   }
 }

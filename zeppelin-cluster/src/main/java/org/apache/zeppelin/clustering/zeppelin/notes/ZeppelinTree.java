@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalTree;
 import org.apache.zeppelin.clustering.notes.wire.TreeChange;
 import org.apache.zeppelin.clustering.notes.wire.TreeOperation;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -48,7 +49,7 @@ public final class ZeppelinTree implements LocalTree {
   private final Consumer<Collection<String>> moved;
   private final Runnable compareLater;
   private final NewNotes newNotes;
-  private final ThreadLocal<Boolean> following = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag following = new ThreadFlag();
 
   /**
    * @param inUse whether only this server's memory has the current copy of a note
@@ -81,7 +82,7 @@ public final class ZeppelinTree implements LocalTree {
 
   /** True while the calling thread applies changes of another server. */
   public boolean following() {
-    return following.get();
+    return following.isSet();
   }
 
   /** Id of the note at that path. */
@@ -138,17 +139,12 @@ public final class ZeppelinTree implements LocalTree {
 
   @Override
   public void follow(List<TreeChange> changes) {
-    following.set(true);
-    try {
-      for (TreeChange change : changes) {
-        try {
-          follow(change);
-        } catch (IOException | RuntimeException e) {
-          LOGGER.warn("Change of the tree of notes not applied: {}", change, e);
-        }
+    for (TreeChange change : changes) {
+      try {
+        following.run(() -> follow(change));
+      } catch (IOException | RuntimeException e) {
+        LOGGER.warn("Change of the tree of notes not applied: {}", change, e);
       }
-    } finally {
-      following.remove();
     }
     changed.run();
   }

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.search.Authorities;
 import org.apache.zeppelin.clustering.search.SearchMerge;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -36,7 +37,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   /** Maximum number of hits of one Zeppelin index. */
   private static final int MOST_HITS = 20;
 
-  private final ThreadLocal<Boolean> own = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag own = new ThreadFlag();
   private final ExecutorService indexing = DaemonThreads.pool("cluster-search", 1);
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
@@ -79,7 +80,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
    * @param here hits in the index of this server
    */
   public List<Map<String, String>> found(String query, List<Map<String, String>> here) {
-    if (own.get()) {
+    if (own.isSet()) {
       return here;
     }
     String self = services.servers().id();
@@ -108,12 +109,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     if (present == null) {
       return List.of();
     }
-    own.set(true);
-    try {
-      return believable(present.query(query));
-    } finally {
-      own.remove();
-    }
+    return own.call(() -> believable(present.query(query)));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.helium.Helium;
 
 /**
@@ -20,7 +21,7 @@ import org.apache.zeppelin.helium.Helium;
 @TouchesZeppelin("do to Helium packages what the cluster decided")
 public final class ZeppelinHelium implements LocalSettings {
 
-  private final ThreadLocal<Boolean> following = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag following = new ThreadFlag();
   private volatile Helium helium;
   private volatile String mine = "{}";
   private volatile String committed;
@@ -61,7 +62,7 @@ public final class ZeppelinHelium implements LocalSettings {
 
   /** True while the calling thread applies a committed change. */
   public boolean following() {
-    return following.get();
+    return following.isSet();
   }
 
   /** Called when Zeppelin has written helium.json. */
@@ -97,32 +98,29 @@ public final class ZeppelinHelium implements LocalSettings {
   }
 
   private void follow(String json) throws IOException {
-    Packages wanted = Packages.parse(json);
-    Packages present = Packages.parse(mine);
-    following.set(true);
-    try {
-      for (String name : new ArrayList<>(present.enabled.keySet())) {
-        if (!wanted.enabled.containsKey(name)) {
-          helium.disable(name);
-        }
+    following.run(() -> change(Packages.parse(mine), Packages.parse(json)));
+  }
+
+  private void change(Packages present, Packages wanted) throws IOException {
+    for (String name : new ArrayList<>(present.enabled.keySet())) {
+      if (!wanted.enabled.containsKey(name)) {
+        helium.disable(name);
       }
-      for (Map.Entry<String, String> each : wanted.enabled.entrySet()) {
-        boolean same = each.getValue().equals(present.enabled.get(each.getKey()));
-        if (!same && !helium.enable(each.getKey(), each.getValue())) {
-          throw new IOException(
-              "Helium package " + each.getKey() + " is not in any Helium registry of this server");
-        }
+    }
+    for (Map.Entry<String, String> each : wanted.enabled.entrySet()) {
+      boolean same = each.getValue().equals(present.enabled.get(each.getKey()));
+      if (!same && !helium.enable(each.getKey(), each.getValue())) {
+        throw new IOException(
+            "Helium package " + each.getKey() + " is not in any Helium registry of this server");
       }
-      for (Map.Entry<String, Map<String, Object>> each : wanted.packageConfig.entrySet()) {
-        if (!each.getValue().equals(present.packageConfig.get(each.getKey()))) {
-          helium.updatePackageConfig(each.getKey(), each.getValue());
-        }
+    }
+    for (Map.Entry<String, Map<String, Object>> each : wanted.packageConfig.entrySet()) {
+      if (!each.getValue().equals(present.packageConfig.get(each.getKey()))) {
+        helium.updatePackageConfig(each.getKey(), each.getValue());
       }
-      if (!wanted.bundleDisplayOrder.equals(Packages.parse(mine).bundleDisplayOrder)) {
-        helium.setVisualizationPackageOrder(new ArrayList<>(wanted.bundleDisplayOrder));
-      }
-    } finally {
-      following.remove();
+    }
+    if (!wanted.bundleDisplayOrder.equals(Packages.parse(mine).bundleDisplayOrder)) {
+      helium.setVisualizationPackageOrder(new ArrayList<>(wanted.bundleDisplayOrder));
     }
   }
 }

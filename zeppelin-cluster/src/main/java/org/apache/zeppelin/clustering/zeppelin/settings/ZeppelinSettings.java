@@ -11,6 +11,7 @@ import java.util.function.ObjLongConsumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -37,7 +38,7 @@ final class ZeppelinSettings implements LocalSettings {
   private final ZeppelinGroups groups;
   private final ZeppelinRelease zeppelin;
   private final ObjLongConsumer<String> changed;
-  private final ThreadLocal<Boolean> following = ThreadLocal.withInitial(() -> false);
+  private final ThreadFlag following = new ThreadFlag();
 
   /**
    * @param changed called with a setting's id and the version of its change, when processes of
@@ -56,7 +57,7 @@ final class ZeppelinSettings implements LocalSettings {
 
   /** True while the calling thread applies a committed change. */
   boolean following() {
-    return following.get();
+    return following.isSet();
   }
 
   @Override
@@ -104,25 +105,27 @@ final class ZeppelinSettings implements LocalSettings {
 
   @Override
   public void apply(String key, Optional<String> json, long version) throws IOException {
-    following.set(true);
     try {
-      if (!isSetting(key)) {
-        repository(id(key), json);
-      } else if (json.isPresent()) {
-        set(SettingJson.parse(json.get()), version);
-      } else {
-        remove(id(key), version);
-      }
+      following.run(() -> change(key, json, version));
       LOGGER.info(
           "Setting applied key={} change={} version={}",
           key,
           json.isPresent() ? "set" : "removed",
           version);
     } finally {
-      following.remove();
       if (isSetting(key)) {
         changed.accept(id(key), version);
       }
+    }
+  }
+
+  private void change(String key, Optional<String> json, long version) throws IOException {
+    if (!isSetting(key)) {
+      repository(id(key), json);
+    } else if (json.isPresent()) {
+      set(SettingJson.parse(json.get()), version);
+    } else {
+      remove(id(key), version);
     }
   }
 
