@@ -124,8 +124,8 @@ final class Health {
    * without an answer.
    */
   private String[] state(int server) {
-    try (Door door = new Door(servers.door(server), ANSWER_MILLIS)) {
-      String[] answer = door.open() ? door.ask("STATE") : new String[] {"ERR"};
+    try (AgentClient agent = new AgentClient(servers.agentAddress(server), ANSWER_MILLIS)) {
+      String[] answer = agent.open() ? agent.ask("STATE") : new String[] {"ERR"};
       return answer[0].equals("OK") ? answer : null;
     }
   }

@@ -51,7 +51,7 @@ final class MetadataClients {
     private final String name;
     private final int server;
     private final Random random;
-    private final Door door;
+    private final AgentClient agent;
     private final Map<String, String> seen = new HashMap<>();
     private final Map<String, Long> versions = new HashMap<>();
     private int count;
@@ -60,11 +60,11 @@ final class MetadataClients {
       this.server = server;
       this.name = name;
       this.random = new Random(seed);
-      this.door = new Door(servers.door(server), ANSWER_MILLIS);
+      this.agent = new AgentClient(servers.agentAddress(server), ANSWER_MILLIS);
     }
 
     void step() {
-      if (!door.open()) {
+      if (!agent.open()) {
         findings.count("metadata operations without a connection");
         return;
       }
@@ -85,7 +85,7 @@ final class MetadataClients {
     }
 
     private void put(String key, String value, long called) {
-      String[] answer = door.ask("PUT " + key + " " + value);
+      String[] answer = agent.ask("PUT " + key + " " + value);
       boolean done = answer[0].equals("OK");
       tell(
           Operation.write(
@@ -98,7 +98,7 @@ final class MetadataClients {
     }
 
     private void get(String key, long called) {
-      String[] answer = door.ask("GET " + key);
+      String[] answer = agent.ask("GET " + key);
       if (!answer[0].equals("OK")) {
         findings.count("metadata reads without an answer");
         return;
@@ -112,7 +112,7 @@ final class MetadataClients {
 
     private void compareAndSet(String key, String value, long called) {
       String expected = seen.get(key);
-      String[] answer = door.ask("CAS " + key + " " + versions.remove(key) + " " + value);
+      String[] answer = agent.ask("CAS " + key + " " + versions.remove(key) + " " + value);
       Operation.Outcome outcome = Operation.Outcome.UNKNOWN;
       if (answer[0].equals("OK")) {
         outcome = Operation.Outcome.DONE;
@@ -137,11 +137,11 @@ final class MetadataClients {
     for (int server : servers.all()) {
       Client last = new Client(server, "last" + server, server);
       for (String key : keys.subList(Math.max(0, keys.size() - 20), keys.size())) {
-        if (last.door.open()) {
+        if (last.agent.open()) {
           last.get(key, System.nanoTime());
         }
       }
-      last.door.close();
+      last.agent.close();
     }
   }
 

@@ -77,7 +77,7 @@ final class TestServers {
   }
 
   /** Returns the address of the agent in the server. */
-  InetSocketAddress door(int server) {
+  InetSocketAddress agentAddress(int server) {
     return new InetSocketAddress(network.address(server), AGENT_PORT);
   }
 

@@ -149,7 +149,7 @@ public final class Hooks {
         Hook.forPurpose("know that a browser is gone")
             .in("socket.ConnectionManager")
             .method("removeConnection", "org.apache.zeppelin.socket.NotebookSocket")
-            .advice("SocketHooks$Left"));
+            .advice("SocketHooks$Disconnected"));
   }
 
   private static void browserLocks(List<Hook> hooks) {

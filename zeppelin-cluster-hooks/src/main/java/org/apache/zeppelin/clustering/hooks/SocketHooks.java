@@ -102,8 +102,8 @@ final class SocketHooks {
     }
   }
 
-  static final class Left {
-    private Left() {}
+  static final class Disconnected {
+    private Disconnected() {}
 
     @Advice.OnMethodExit
     static void exit(@Advice.Argument(0) NotebookSocket socket) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits what {@link FiringDecision} decides about a firing, so that a note runs once. Thread
- * safe. Calls block.
+ * Commits what {@link FiringDecision} decides about a firing, so that it starts at most once.
+ * Thread safe. Calls block.
  */
 final class FiringClaims {
 
@@ -30,14 +30,14 @@ final class FiringClaims {
 
   private final Metadata metadata;
   private final Servers servers;
-  private final NoteOwnership owners;
+  private final CronNoteClaims owners;
   private final LocalCron local;
   private final RetryingWriter retryingWriter;
 
   FiringClaims(
       Metadata metadata,
       Servers servers,
-      NoteOwnership owners,
+      CronNoteClaims owners,
       LocalCron local,
       RetryingWriter retryingWriter) {
     this.retryingWriter = retryingWriter;
@@ -217,8 +217,8 @@ final class FiringClaims {
 
   /**
    * Ends a run. If this server lost the note before the run began, the next owner runs the firing.
-   * Does not wait for the commit, but retries it: until then, other servers take the run for one
-   * that is about to begin, and run the note no more.
+   * Does not wait for the commit, but retries it: until then, the entry says that a run is about to
+   * begin, and other servers do not run the note.
    */
   void end(FiringRun run) {
     boolean owned = owners.owns(run.noteId());

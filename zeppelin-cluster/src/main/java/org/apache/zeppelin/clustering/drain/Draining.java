@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Draining implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Draining.class);
-  private static final long LOOK_MILLIS = 250;
+  private static final long CHECK_MILLIS = 250;
 
   /**
    * If moving the notes takes longer, the storage hangs. After the time limit, notes in use get
@@ -80,19 +80,19 @@ public final class Draining implements AutoCloseable {
 
   /** Starts to check whether this server is being drained. */
   public void start() {
-    servers.addDrainListener(drain -> lookNow());
-    DaemonThreads.repeat(thread, this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    servers.addDrainListener(drain -> checkNow());
+    DaemonThreads.repeat(thread, this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void lookNow() {
+  private void checkNow() {
     try {
-      thread.execute(this::look);
+      thread.execute(this::check);
     } catch (RejectedExecutionException e) {
       LOGGER.debug("Drain check skipped: this server is stopping", e);
     }
   }
 
-  private void look() {
+  private void check() {
     Optional<Drain> drain = servers.drain();
     if (drain.isEmpty()) {
       sinceNanos = Optional.empty();
@@ -119,7 +119,7 @@ public final class Draining implements AutoCloseable {
     if (notesLeft == null) {
       notesNanos = now;
       notesLeft = CompletableFuture.supplyAsync(() -> notes.giveAway(drain, all), notesThread);
-      notesLeft.whenComplete((left, failure) -> lookNow());
+      notesLeft.whenComplete((left, failure) -> checkNow());
       return;
     }
     // The runs in a process move with their notes, so the processes come second.

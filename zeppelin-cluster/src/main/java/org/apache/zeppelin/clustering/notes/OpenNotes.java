@@ -63,7 +63,7 @@ public final class OpenNotes implements AutoCloseable {
   /**
    * @param fence fence for the storage of the notes
    * @param paths this server's locks on the paths of notes
-   * @param standInFactory creates remote browsers
+   * @param browserFactory creates remote browsers
    * @param restHandler executes a REST call in this server's Zeppelin
    * @param nanoTicker monotonic clock in nanoseconds
    */
@@ -74,7 +74,7 @@ public final class OpenNotes implements AutoCloseable {
       LocalNotes notes,
       StorageFence fence,
       PathLocks paths,
-      RemoteBrowser.Factory standInFactory,
+      RemoteBrowser.Factory browserFactory,
       Function<RestCall, RestAnswer> restHandler,
       RetryingWriter retryingWriter,
       NoteSettings settings,
@@ -138,7 +138,7 @@ public final class OpenNotes implements AutoCloseable {
             servers::problem,
             this::later));
     this.remoteBrowsers =
-        new RemoteBrowsers(servers.id(), metadata, peers, standInFactory, executor, settings);
+        new RemoteBrowsers(servers.id(), metadata, peers, browserFactory, executor, settings);
     RestCalls restCalls =
         new RestCalls(servers.id(), restHandler, executor, settings.newWait(), nanoTicker);
     this.rpc =

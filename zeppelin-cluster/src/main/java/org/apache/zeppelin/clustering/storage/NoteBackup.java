@@ -37,7 +37,7 @@ final class NoteBackup {
   private static final int ATTEMPTS = 5;
 
   private final Metadata metadata;
-  private final PlainCopies.Texts texts;
+  private final NoteExport.Texts texts;
   private final long freeMinBytes;
   private final DurableFiles disk = new DurableFiles();
   private final ReentrantLock running = new ReentrantLock();
@@ -45,7 +45,7 @@ final class NoteBackup {
   /**
    * @param freeMinBytes free disk space that is reserved for other data
    */
-  NoteBackup(Metadata metadata, PlainCopies.Texts texts, long freeMinBytes) {
+  NoteBackup(Metadata metadata, NoteExport.Texts texts, long freeMinBytes) {
     this.metadata = metadata;
     this.texts = texts;
     this.freeMinBytes = freeMinBytes;
@@ -58,12 +58,12 @@ final class NoteBackup {
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
   void write(Path directory) throws IOException {
-    PlainFiles notes = new PlainFiles(directory.resolve(NOTES), freeMinBytes);
+    ExportDirectory notes = new ExportDirectory(directory.resolve(NOTES), freeMinBytes);
     if (!running.tryLock()) {
       throw new IOException("Another backup is running on this server. Try again later");
     }
-    try (PlainCopies copies =
-        new PlainCopies(metadata, notes, texts, System::nanoTime, System::currentTimeMillis)) {
+    try (NoteExport copies =
+        new NoteExport(metadata, notes, texts, System::nanoTime, System::currentTimeMillis)) {
       String problem = "";
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         MetadataView view = latest();

@@ -23,9 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The notes on the disk of this server. A new or emptied directory is used only after the metadata
- * have a new version of the replicas: a save that is under way may count on what was lost. Any
- * thread may read the store, and one thread opens it.
+ * Opens this server's directory of segments, and detects one that was emptied or belongs to another
+ * cluster. A new or emptied directory is used only after the metadata have a new version of the
+ * replicas: a save that is under way may count on what was lost. Any thread may read the store, and
+ * one thread opens it.
  */
 final class NoteDisk {
 

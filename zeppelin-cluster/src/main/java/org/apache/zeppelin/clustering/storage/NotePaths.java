@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The paths of the notes on the disks of the servers. Only a thread that holds the lock of the tree
- * of notes changes them. Any thread may list them.
+ * Lists, moves and removes the paths of notes in the metadata. Only a thread that holds the lock of
+ * the tree of notes changes them. Any thread may list them.
  *
  * <p>A change starts from a linearizable read. This server's copy of the metadata can lack a note
  * that its owner has just saved.

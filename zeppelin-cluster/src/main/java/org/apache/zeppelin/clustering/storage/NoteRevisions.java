@@ -30,8 +30,8 @@ import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
 
 /**
- * The revisions of notes. A revision is a former pointer to the note, so it copies no content. Any
- * thread may call; a note has one save at a time.
+ * Stores and reads the versions of a note that users commit in Zeppelin. A revision is a former
+ * pointer to the note, so it copies no content. Any thread may call; a note has one save at a time.
  */
 final class NoteRevisions {
 
@@ -42,7 +42,7 @@ final class NoteRevisions {
   private final NoteDisk disk;
   private final SegmentTransfer transfer;
   private final NoteTexts texts;
-  private final PointerSaves saves;
+  private final NoteCommitter committer;
   private final LongSupplier wallMillis;
 
   NoteRevisions(
@@ -50,13 +50,13 @@ final class NoteRevisions {
       NoteDisk disk,
       SegmentTransfer transfer,
       NoteTexts texts,
-      PointerSaves saves,
+      NoteCommitter committer,
       LongSupplier wallMillis) {
     this.metadata = metadata;
     this.disk = disk;
     this.transfer = transfer;
     this.texts = texts;
-    this.saves = saves;
+    this.committer = committer;
     this.wallMillis = wallMillis;
   }
 
@@ -120,8 +120,8 @@ final class NoteRevisions {
   Optional<StoredRevision> add(String noteId, long claim, StoredRevision name) throws IOException {
     try {
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        SavedText last = texts.last(noteId, attempt > 0);
-        if (last == SavedText.NONE) {
+        CommittedNote last = texts.last(noteId, attempt > 0);
+        if (last == CommittedNote.NONE) {
           throw new IOException("the note was not saved yet");
         }
         StoredText list = list(noteId, last.pointer());
@@ -131,7 +131,7 @@ final class NoteRevisions {
         }
         StoredRevision revision = revision(noteId, last, name);
         revisions.add(revision);
-        if (PointerSaves.isSaved(save(noteId, claim, last, list, revisions))) {
+        if (NoteCommitter.isSaved(save(noteId, claim, last, list, revisions))) {
           return Optional.of(revision);
         }
         texts.forget(noteId);
@@ -143,7 +143,7 @@ final class NoteRevisions {
     throw new IOException("other saves of the note came first");
   }
 
-  private boolean isLatest(String noteId, StoredRevision revision, SavedText last)
+  private boolean isLatest(String noteId, StoredRevision revision, CommittedNote last)
       throws IOException {
     return revision.getNote().equals(last.pointer().getNote())
         || Arrays.equals(
@@ -159,7 +159,7 @@ final class NoteRevisions {
         .setTimeMillis(wallMillis.getAsLong());
   }
 
-  private StoredRevision revision(String noteId, SavedText last, StoredRevision name)
+  private StoredRevision revision(String noteId, CommittedNote last, StoredRevision name)
       throws IOException {
     SegmentPointer note = last.pointer().getNote();
     transfer.fetch(noteId, Pointers.target(note));
@@ -170,12 +170,16 @@ final class NoteRevisions {
   }
 
   private NoteSave.Step save(
-      String noteId, long claim, SavedText last, StoredText list, List<StoredRevision> revisions)
+      String noteId,
+      long claim,
+      CommittedNote last,
+      StoredText list,
+      List<StoredRevision> revisions)
       throws IOException {
     byte[] text = Codec.encode(new StoredRevisions(revisions));
-    NewSegment segment = NewSegment.of(noteId, saves.next(claim), list, text).orElseThrow();
+    NewSegment segment = NewSegment.of(noteId, committer.next(claim), list, text).orElseThrow();
     ContentEntry pointer = last.pointer().deepCopy().setRevisions(Pointers.to(segment.ref()));
-    SavedText next = new SavedText(last.version(), pointer, last.text());
-    return saves.save(noteId, claim, next, segment, List.of());
+    CommittedNote next = new CommittedNote(last.version(), pointer, last.text());
+    return committer.save(noteId, claim, next, segment, List.of());
   }
 }

@@ -24,7 +24,10 @@ import org.apache.zeppelin.clustering.segments.StoredText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves and reads the texts of notes. Any thread may call; a note has one save at a time. */
+/**
+ * Turns the JSON of a note into a segment at a save, and assembles it again at a read. Any thread
+ * may call; a note has one save at a time.
+ */
 final class NoteTexts {
 
   private static final Logger LOG = LoggerFactory.getLogger(NoteTexts.class);
@@ -38,19 +41,19 @@ final class NoteTexts {
   private final Metadata metadata;
   private final NoteDisk disk;
   private final SegmentTransfer transfer;
-  private final PointerSaves saves;
-  private final RecentTexts recent;
+  private final NoteCommitter committer;
+  private final NoteTextCache recent;
 
   NoteTexts(
       Metadata metadata,
       NoteDisk disk,
       SegmentTransfer transfer,
-      PointerSaves saves,
-      RecentTexts recent) {
+      NoteCommitter committer,
+      NoteTextCache recent) {
     this.metadata = metadata;
     this.disk = disk;
     this.transfer = transfer;
-    this.saves = saves;
+    this.committer = committer;
     this.recent = recent;
   }
 
@@ -73,8 +76,8 @@ final class NoteTexts {
     boolean latest = false;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
-        SavedText last = replaced(noteId, latest);
-        if (PointerSaves.isSaved(save(noteId, claim, with, text, last))) {
+        CommittedNote last = replaced(noteId, latest);
+        if (NoteCommitter.isSaved(save(noteId, claim, with, text, last))) {
           return;
         }
         recent.remove(noteId);
@@ -96,13 +99,13 @@ final class NoteTexts {
   /**
    * Like {@link #last}. If the text cannot be read, the next save does not refer to its segments.
    */
-  private SavedText replaced(String noteId, boolean latest) throws IOException {
+  private CommittedNote replaced(String noteId, boolean latest) throws IOException {
     try {
       return last(noteId, latest);
     } catch (IOException e) {
       Entry entry = metadata.local().get(Keys.content(noteId)).orElseThrow(() -> e);
       LOG.warn("Last text of the note cannot be read, saving all of the note note={}", noteId, e);
-      return new SavedText(entry.getVersion(), entry.getValue().getContent(), StoredText.NONE);
+      return new CommittedNote(entry.getVersion(), entry.getValue().getContent(), StoredText.NONE);
     }
   }
 
@@ -111,32 +114,32 @@ final class NoteTexts {
    *
    * @param latest true if this server's copy of the metadata is too old
    */
-  SavedText last(String noteId, boolean latest) throws IOException {
+  CommittedNote last(String noteId, boolean latest) throws IOException {
     String key = Keys.content(noteId);
     Optional<Entry> entry = latest ? Blocking.await(metadata.get(key)) : metadata.local().get(key);
     // The text in memory is outdated if an earlier save was committed late. The servers then delete
     // its segments.
-    Optional<SavedText> known =
+    Optional<CommittedNote> known =
         recent.get(noteId).filter(text -> text.version() >= EntryCommands.version(entry));
     if (known.isPresent()) {
       return known.get();
     }
-    return entry.isPresent() ? read(noteId, entry.get()) : SavedText.NONE;
+    return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
   }
 
   private NoteSave.Step save(
-      String noteId, long claim, List<Command> with, byte[] text, SavedText last)
+      String noteId, long claim, List<Command> with, byte[] text, CommittedNote last)
       throws IOException {
-    Optional<NewSegment> segment = NewSegment.of(noteId, saves.next(claim), last.text(), text);
+    Optional<NewSegment> segment = NewSegment.of(noteId, committer.next(claim), last.text(), text);
     if (segment.isEmpty()) {
-      return saves.confirm(noteId, claim, last, with);
+      return committer.confirm(noteId, claim, last, with);
     }
     ContentEntry pointer = new ContentEntry(Pointers.to(segment.get().ref()));
     if (last.pointer() != null && last.pointer().isSetRevisions()) {
       pointer.setRevisions(last.pointer().getRevisions());
     }
-    SavedText next = new SavedText(last.version(), pointer, segment.get().text());
-    return saves.save(noteId, claim, next, segment.get(), with);
+    CommittedNote next = new CommittedNote(last.version(), pointer, segment.get().text());
+    return committer.save(noteId, claim, next, segment.get(), with);
   }
 
   /**
@@ -174,15 +177,15 @@ final class NoteTexts {
     }
   }
 
-  private SavedText read(String noteId, Entry entry) throws IOException {
-    Optional<SavedText> known =
+  private CommittedNote read(String noteId, Entry entry) throws IOException {
+    Optional<CommittedNote> known =
         recent.get(noteId).filter(text -> text.version() == entry.getVersion());
     if (known.isPresent()) {
       return known.get();
     }
     ContentEntry pointer = entry.getValue().getContent();
     StoredText text = read(noteId, Pointers.target(pointer.getNote()));
-    SavedText saved = new SavedText(entry.getVersion(), pointer, text);
+    CommittedNote saved = new CommittedNote(entry.getVersion(), pointer, text);
     recent.put(noteId, saved);
     return saved;
   }

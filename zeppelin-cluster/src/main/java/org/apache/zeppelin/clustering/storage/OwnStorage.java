@@ -40,16 +40,16 @@ public final class OwnStorage implements AutoCloseable {
   private final StorageSettings settings;
   private final SegmentTransfer transfer;
   private final SegmentService service;
-  private final SegmentSenders senders;
-  private final SharedWrites writes = new SharedWrites();
+  private final SegmentReplication replication;
+  private final SaveCoalescer writes = new SaveCoalescer();
   private final UnsavedNotes unsaved = new UnsavedNotes();
   private final NoteTexts texts;
   private final NoteRevisions revisions;
   private final NotePaths paths;
-  private final SegmentUpkeep upkeep;
+  private final SegmentRepair repair;
   private final StorageDuties duties;
   private final SegmentScrub scrub;
-  private final Optional<PlainCopies> copies;
+  private final Optional<NoteExport> copies;
   private final NoteBackup backup;
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-storage");
 
@@ -68,33 +68,34 @@ public final class OwnStorage implements AutoCloseable {
     NoteDisk disk =
         new NoteDisk(settings.directory(), settings.freeMinBytes(), System::currentTimeMillis);
     this.transfer = new SegmentTransfer(metadata.serverId(), disk, peers, settings.callMillis());
-    this.upkeep = new SegmentUpkeep(disk, transfer);
+    this.repair = new SegmentRepair(disk, transfer);
     this.service =
         new SegmentService(
             disk,
             transfer,
-            upkeep,
+            repair,
             settings.maxDiskCalls(),
             settings.callMillis() / DISK_WAIT_PART);
-    this.senders = new SegmentSenders(metadata.serverId(), disk, transfer, System::nanoTime);
-    RecentTexts recent = new RecentTexts(Runtime.getRuntime().maxMemory() / HEAP_PART);
-    PointerSaves saves = new PointerSaves(metadata, senders, recent);
-    this.texts = new NoteTexts(metadata, disk, transfer, saves, recent);
+    this.replication =
+        new SegmentReplication(metadata.serverId(), disk, transfer, System::nanoTime);
+    NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
+    NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
+    this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);
     this.revisions =
-        new NoteRevisions(metadata, disk, transfer, texts, saves, System::currentTimeMillis);
+        new NoteRevisions(metadata, disk, transfer, texts, committer, System::currentTimeMillis);
     this.paths = new NotePaths(metadata);
-    this.duties = new StorageDuties(metadata, disk, peers, transfer, upkeep, settings.callMillis());
-    PlainCopies.Texts read =
+    this.duties = new StorageDuties(metadata, disk, peers, transfer, repair, settings.callMillis());
+    NoteExport.Texts read =
         (noteId, pointer) -> texts.read(noteId, Pointers.target(pointer.getNote())).bytes();
-    this.scrub = new SegmentScrub(metadata::local, disk, upkeep, System::currentTimeMillis);
+    this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
     this.copies =
         settings
             .copyDirectory()
             .map(
                 directory ->
-                    new PlainCopies(
+                    new NoteExport(
                         metadata,
-                        new PlainFiles(directory, settings.freeMinBytes()),
+                        new ExportDirectory(directory, settings.freeMinBytes()),
                         read,
                         System::nanoTime,
                         System::currentTimeMillis));
@@ -107,13 +108,13 @@ public final class OwnStorage implements AutoCloseable {
    * @throws IllegalStateException if another server has a shared storage
    */
   public void start() {
-    String sharing = transfer.sharing();
+    String sharing = transfer.storageConflict();
     if (!sharing.isEmpty()) {
       throw new IllegalStateException(sharing);
     }
     DaemonThreads.repeat(timer, duties, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     DaemonThreads.repeat(scrubTimer, scrub, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-    copies.ifPresent(PlainCopies::start);
+    copies.ifPresent(NoteExport::start);
   }
 
   /** Handles the calls of other servers. */
@@ -142,7 +143,7 @@ public final class OwnStorage implements AutoCloseable {
 
   /** State of the notes on the disk of this server. Returns at once. */
   public NoteCopies state() {
-    return paths.withImport(upkeep.state());
+    return paths.withImport(repair.state());
   }
 
   /** Disk space in bytes that notes can still use. */
@@ -273,9 +274,9 @@ public final class OwnStorage implements AutoCloseable {
 
   @Override
   public void close() {
-    copies.ifPresent(PlainCopies::close);
+    copies.ifPresent(NoteExport::close);
     DaemonThreads.end(scrubTimer);
     DaemonThreads.end(timer);
-    senders.close();
+    replication.close();
   }
 }

@@ -35,7 +35,7 @@ final class SegmentScrub implements Runnable {
 
   private final Supplier<MetadataView> metadata;
   private final NoteDisk disk;
-  private final SegmentUpkeep upkeep;
+  private final SegmentRepair repair;
   private final LongSupplier wallMillis;
 
   /** The notes that this round has not looked at yet. */
@@ -63,11 +63,11 @@ final class SegmentScrub implements Runnable {
   SegmentScrub(
       Supplier<MetadataView> metadata,
       NoteDisk disk,
-      SegmentUpkeep upkeep,
+      SegmentRepair repair,
       LongSupplier wallMillis) {
     this.metadata = metadata;
     this.disk = disk;
-    this.upkeep = upkeep;
+    this.repair = repair;
     this.wallMillis = wallMillis;
   }
 
@@ -104,7 +104,7 @@ final class SegmentScrub implements Runnable {
       noteId = notes.poll();
     }
     if (noteId != null) {
-      SegmentUpkeep.segments(store, view, noteId).needed().stream()
+      SegmentRepair.segments(store, view, noteId).needed().stream()
           .filter(segment -> isDue(store.verifiedMillis(noteId, segment)))
           .forEach(due::add);
     }
@@ -120,9 +120,9 @@ final class SegmentScrub implements Runnable {
     try {
       store.verify(noteId, segment, wallMillis.getAsLong());
     } catch (SegmentMissingException e) {
-      if (SegmentUpkeep.segments(store, metadata.get(), noteId).needs(segment.id())) {
+      if (SegmentRepair.segments(store, metadata.get(), noteId).needs(segment.id())) {
         repaired.add(noteId);
-        if (upkeep.recheck(noteId)) {
+        if (repair.recheck(noteId)) {
           LOG.warn("Segment needs repair, reading it from another server: {}", e.getMessage());
         }
       }

@@ -22,7 +22,7 @@ final class SegmentService implements SegmentCalls {
 
   private final NoteDisk disk;
   private final SegmentTransfer transfer;
-  private final SegmentUpkeep upkeep;
+  private final SegmentRepair repair;
   private final long waitMillis;
 
   /**
@@ -40,12 +40,12 @@ final class SegmentService implements SegmentCalls {
   SegmentService(
       NoteDisk disk,
       SegmentTransfer transfer,
-      SegmentUpkeep upkeep,
+      SegmentRepair repair,
       int maxCalls,
       long waitMillis) {
     this.disk = disk;
     this.transfer = transfer;
-    this.upkeep = upkeep;
+    this.repair = repair;
     this.waitMillis = waitMillis;
     this.stores = new Semaphore(maxCalls);
     this.reads = new Semaphore(maxCalls);
@@ -87,7 +87,7 @@ final class SegmentService implements SegmentCalls {
       limited(stores, () -> store(call));
     } finally {
       // The segment can be here although an older one cannot be read.
-      upkeep.recheck(call.getNoteId());
+      repair.recheck(call.getNoteId());
     }
   }
 
@@ -114,6 +114,6 @@ final class SegmentService implements SegmentCalls {
 
   @Override
   public long segmentsComplete() {
-    return upkeep.complete();
+    return repair.complete();
   }
 }

@@ -105,7 +105,7 @@ final class SegmentTransfer {
    *
    * @return the names of these servers and what to do; empty if there are none
    */
-  String sharing() {
+  String storageConflict() {
     List<String> found = new ArrayList<>();
     for (String server : peers.others(self)) {
       try {

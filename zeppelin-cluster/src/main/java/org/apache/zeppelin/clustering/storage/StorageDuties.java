@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodic tasks for the notes on the disks of the servers. The leader creates the entry {@link
- * Keys#NOTE_STORE} and makes the voters the replicas. Every server opens its disk and keeps it
- * complete. One thread calls {@link #run} every second.
+ * On the leader, makes the voters the replicas of the notes ({@link Keys#NOTE_STORE}). On every
+ * server, opens the disk and runs {@link SegmentRepair}. One thread calls {@link #run} every
+ * second.
  */
 final class StorageDuties implements Runnable {
 
@@ -35,7 +35,7 @@ final class StorageDuties implements Runnable {
   private final NoteDisk disk;
   private final Peers peers;
   private final SegmentTransfer transfer;
-  private final SegmentUpkeep upkeep;
+  private final SegmentRepair repair;
   private final long callMillis;
   private String reported = "";
 
@@ -44,13 +44,13 @@ final class StorageDuties implements Runnable {
       NoteDisk disk,
       Peers peers,
       SegmentTransfer transfer,
-      SegmentUpkeep upkeep,
+      SegmentRepair repair,
       long callMillis) {
     this.metadata = metadata;
     this.disk = disk;
     this.peers = peers;
     this.transfer = transfer;
-    this.upkeep = upkeep;
+    this.repair = repair;
     this.callMillis = callMillis;
   }
 
@@ -60,7 +60,7 @@ final class StorageDuties implements Runnable {
     try {
       duties();
       if (metadata.local().get(Keys.NOTE_STORE).isEmpty()) {
-        problem = transfer.sharing();
+        problem = transfer.storageConflict();
       }
     } catch (IOException | MetadataException e) {
       problem = String.valueOf(e.getMessage());
@@ -84,7 +84,7 @@ final class StorageDuties implements Runnable {
       disk.open(metadata);
     }
     if (disk.isOpen()) {
-      upkeep.run(metadata.local());
+      repair.run(metadata.local());
     }
   }
 
@@ -115,7 +115,7 @@ final class StorageDuties implements Runnable {
   long complete(String server) {
     try {
       return server.equals(metadata.serverId())
-          ? upkeep.complete()
+          ? repair.complete()
           : peers.callIdempotent(server, callMillis, ClusterService.Iface::segmentsComplete);
     } catch (TException e) {
       LOG.debug("Server does not report its segments server={}", server, e);

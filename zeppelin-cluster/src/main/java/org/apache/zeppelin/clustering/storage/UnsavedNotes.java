@@ -50,7 +50,7 @@ public final class UnsavedNotes {
    * Saves a note, and records whether that has failed, for any reason. A note must have one save at
    * a time. Otherwise, the success of a save could hide that a later one has failed.
    */
-  void record(String noteId, SharedWrites.Write save) throws IOException {
+  void record(String noteId, SaveCoalescer.Write save) throws IOException {
     boolean saved = false;
     try {
       save.run();

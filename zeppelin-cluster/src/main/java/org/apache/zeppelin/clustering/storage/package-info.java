@@ -4,6 +4,6 @@
  *
  * <p>{@link OwnStorage} is the entry point. {@link NoteTexts} saves and reads notes by the rules of
  * the package {@code content}. {@link SegmentTransfer} sends files of the package {@code segments}
- * to other servers. {@link StorageDuties} keeps the disk of this server complete.
+ * to other servers. {@link SegmentRepair} keeps the disk of this server complete.
  */
 package org.apache.zeppelin.clustering.storage;

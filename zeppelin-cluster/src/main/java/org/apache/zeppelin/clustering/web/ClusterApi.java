@@ -149,7 +149,7 @@ public final class ClusterApi {
         all.filter(l -> server.drain().isPresent())
             .map(
                 l ->
-                    new ServerJson.Left(
+                    new ServerJson.Remaining(
                         l.notes(server.id()), l.processes(server.id()), server.runs()))
             .orElse(null),
         load.isSetNotes() ? new ServerJson.Notes(load.getNotes()) : null);

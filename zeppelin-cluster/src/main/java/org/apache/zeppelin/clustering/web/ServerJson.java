@@ -19,7 +19,7 @@ final class ServerJson {
   final long memoryUsed;
   final int processes;
   final String drain;
-  final Left left;
+  final Remaining left;
   final Notes notes;
 
   /**
@@ -49,7 +49,7 @@ final class ServerJson {
       long memoryUsed,
       int processes,
       String drain,
-      Left left,
+      Remaining left,
       Notes notes) {
     this.id = id;
     this.host = host;
@@ -89,7 +89,7 @@ final class ServerJson {
   }
 
   /** Work that remains on a drained server. */
-  static final class Left {
+  static final class Remaining {
     final int notes;
     final int processes;
     final int runs;
@@ -99,7 +99,7 @@ final class ServerJson {
      * @param processes number of processes that it manages
      * @param runs number of paragraphs that it runs
      */
-    Left(int notes, int processes, int runs) {
+    Remaining(int notes, int processes, int runs) {
       this.notes = notes;
       this.processes = processes;
       this.runs = runs;

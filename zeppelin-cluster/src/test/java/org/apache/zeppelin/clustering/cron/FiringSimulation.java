@@ -80,7 +80,7 @@ final class FiringSimulation {
     return String.valueOf(story.get(time));
   }
 
-  private void tell(long time, String what) {
+  private void publishAsync(long time, String what) {
     story.computeIfAbsent(time, t -> new ArrayList<>()).add(what);
   }
 
@@ -194,7 +194,7 @@ final class FiringSimulation {
       alive = false;
       if (run != null && run.isBegun() && !acted) {
         cuts.merge(run.getRunMillis(), 1, Integer::sum);
-        tell(run.getRunMillis(), "interrupted on " + number);
+        publishAsync(run.getRunMillis(), "interrupted on " + number);
       }
       run = null;
       due.clear();
@@ -273,13 +273,13 @@ final class FiringSimulation {
           runVersion = version;
           acted = false;
         } else {
-          tell(run.getRunMillis(), "begin refused on " + number);
+          publishAsync(run.getRunMillis(), "begin refused on " + number);
           run = null;
         }
       } else if (!acted) {
         acted = true;
         runs.merge(run.getRunMillis(), 1, Integer::sum);
-        tell(run.getRunMillis(), "ran on " + number);
+        publishAsync(run.getRunMillis(), "ran on " + number);
       } else {
         commit(runSession, runVersion, FiringChange.end(run));
         run = null;
@@ -287,7 +287,7 @@ final class FiringSimulation {
     }
 
     private void leave() {
-      tell(run.getRunMillis(), "left by " + number);
+      publishAsync(run.getRunMillis(), "left by " + number);
       if (commit(runSession, runVersion, FiringChange.leave(run))) {
         left++;
         servers.stream().filter(s -> s.alive).forEach(s -> s.due.add(entry.getRunMillis()));
@@ -345,7 +345,7 @@ final class FiringSimulation {
       runVersion = version;
       runSession = session;
       due.remove(run.getRunMillis());
-      tell(run.getRunMillis(), decision + " on " + number);
+      publishAsync(run.getRunMillis(), decision + " on " + number);
     }
   }
 }

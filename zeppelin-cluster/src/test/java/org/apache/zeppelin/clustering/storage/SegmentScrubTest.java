@@ -38,7 +38,7 @@ public class SegmentScrubTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private SegmentServers servers;
-  private SegmentUpkeep upkeep;
+  private SegmentRepair repair;
   private SegmentScrub scrub;
   private long nowMillis = System.currentTimeMillis();
 
@@ -46,8 +46,8 @@ public class SegmentScrubTest {
   public void start() throws Exception {
     servers = new SegmentServers(folder.getRoot());
     when(servers.disk().isOpen()).thenReturn(true);
-    upkeep = new SegmentUpkeep(servers.disk(), servers.transfer());
-    scrub = new SegmentScrub(servers::metadata, servers.disk(), upkeep, () -> nowMillis);
+    repair = new SegmentRepair(servers.disk(), servers.transfer());
+    scrub = new SegmentScrub(servers::metadata, servers.disk(), repair, () -> nowMillis);
     servers.joins("b");
   }
 
@@ -62,7 +62,7 @@ public class SegmentScrubTest {
     servers.commit(EntryCommands.set(Keys.content(noteId), before, EntryValue.content(pointer)));
     servers.store().write(noteId, segment);
     servers.has("b", segment.ref(), segment.content());
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     return servers.metadata().index();
   }
 
@@ -97,7 +97,7 @@ public class SegmentScrubTest {
     pass(2);
     scrub.run();
     assertFalse("damage not found", Files.exists(file));
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertEquals(text(content), text(Files.readAllBytes(file)));
     assertEquals(List.of("1-1"), List.of(file.getParent().toFile().list()));
   }
@@ -110,7 +110,7 @@ public class SegmentScrubTest {
     scrub.run();
     assertFalse("damage not found", Files.exists(file));
     servers.commit(EntryCommands.remove(Keys.content("n"), servers.metadata().index()));
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertEquals(List.of(), servers.store().notes());
   }
 
@@ -137,7 +137,7 @@ public class SegmentScrubTest {
     pass(31);
     for (int i = 0; i < 50; i++) {
       scrub.run();
-      upkeep.run(servers.metadata());
+      repair.run(servers.metadata());
     }
     assertEquals(2, servers.store().damaged());
     assertEquals(text(first.content()), text(Files.readAllBytes(files.resolve("1-1"))));
@@ -161,25 +161,25 @@ public class SegmentScrubTest {
   public void aDeletedFileIsReplaced() throws Exception {
     Path file = add("n", text("text"));
     Files.delete(file);
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertFalse("the metadata have not changed", Files.exists(file));
     scrub.run();
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertTrue(Files.exists(file));
   }
 
   @Test
   public void aServerThatCannotReplaceADamagedSegmentIsNotComplete() throws Exception {
     damage(add("n", text("text")));
-    assertEquals(servers.metadata().index(), upkeep.complete());
+    assertEquals(servers.metadata().index(), repair.complete());
     pass(31);
     servers.isOffline("b");
     scrub.run();
-    upkeep.run(servers.metadata());
-    assertEquals("this disk could be the one that is kept", 0, upkeep.complete());
+    repair.run(servers.metadata());
+    assertEquals("this disk could be the one that is kept", 0, repair.complete());
     servers.joins("b");
-    upkeep.run(servers.metadata());
-    assertEquals(servers.metadata().index(), upkeep.complete());
+    repair.run(servers.metadata());
+    assertEquals(servers.metadata().index(), repair.complete());
   }
 
   @Test

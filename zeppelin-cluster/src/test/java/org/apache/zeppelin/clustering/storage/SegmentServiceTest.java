@@ -16,8 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
-import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
+import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
@@ -44,11 +44,11 @@ public class SegmentServiceTest {
   public void aSegmentThatCannotBeCompletedIsDeletedIfNoNoteNeedsIt() throws Exception {
     SegmentServers servers = new SegmentServers(folder.newFolder());
     servers.joins("b");
-    SegmentUpkeep upkeep = new SegmentUpkeep(servers.disk(), servers.transfer());
+    SegmentRepair repair = new SegmentRepair(servers.disk(), servers.transfer());
     SegmentService service =
-        new SegmentService(servers.disk(), servers.transfer(), upkeep, 1, 1_000);
+        new SegmentService(servers.disk(), servers.transfer(), repair, 1, 1_000);
     servers.commit(Commands.put("note/other", "s"));
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     byte[] text = new byte[200_000];
     new Random(1).nextBytes(text);
     NewSegment older =
@@ -59,21 +59,21 @@ public class SegmentServiceTest {
         new SegmentCall(NOTE, Pointers.to(last.ref()), "b").setContent(last.content());
     assertThrows(UnavailableException.class, () -> service.storeSegment(call));
     assertEquals(List.of(NOTE), servers.store().notes());
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertEquals(List.of(), servers.store().notes());
   }
 
   @Test
   public void aSegmentWithAnInvalidNoteIdLeavesTheDiskComplete() throws Exception {
     SegmentServers servers = new SegmentServers(folder.newFolder());
-    SegmentUpkeep upkeep = new SegmentUpkeep(servers.disk(), servers.transfer());
+    SegmentRepair repair = new SegmentRepair(servers.disk(), servers.transfer());
     SegmentService service =
-        new SegmentService(servers.disk(), servers.transfer(), upkeep, 1, 1_000);
+        new SegmentService(servers.disk(), servers.transfer(), repair, 1, 1_000);
     SegmentCall call =
         new SegmentCall("n (1)", Pointers.to(segment.ref()), "b").setContent(segment.content());
     assertThrows(RefusedException.class, () -> service.storeSegment(call));
-    upkeep.run(servers.metadata());
-    assertEquals(0, upkeep.state().getIncompleteNotes());
+    repair.run(servers.metadata());
+    assertEquals(0, repair.state().getIncompleteNotes());
   }
 
   @Test(timeout = 60_000)
@@ -84,7 +84,7 @@ public class SegmentServiceTest {
         new SegmentService(
             servers.disk(),
             servers.transfer(),
-            new SegmentUpkeep(servers.disk(), servers.transfer()),
+            new SegmentRepair(servers.disk(), servers.transfer()),
             1,
             1);
     CountDownLatch hangs = new CountDownLatch(1);

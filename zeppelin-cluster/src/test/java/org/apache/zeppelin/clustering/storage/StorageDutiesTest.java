@@ -48,7 +48,7 @@ public class StorageDutiesTest {
         servers.disk(),
         mock(Peers.class),
         servers.transfer(),
-        new SegmentUpkeep(servers.disk(), servers.transfer()),
+        new SegmentRepair(servers.disk(), servers.transfer()),
         500);
   }
 

@@ -25,12 +25,12 @@ final class Opening {
         metadata = Inside.metadata();
       }
       new ChangeFile(Path.of(parts[1])).follow(metadata);
-      ScratchDoor door = new ScratchDoor(metadata);
+      AgentServer agent = new AgentServer(metadata);
       InetAddress address = InetAddress.getByName(System.getenv("ZEPPELIN_LOCAL_IP"));
       int port = Integer.parseInt(parts[0]);
       try (ServerSocket server = new ServerSocket(port, BACKLOG, address)) {
         while (true) {
-          door.serve(server.accept());
+          agent.serve(server.accept());
         }
       }
     } catch (IOException e) {

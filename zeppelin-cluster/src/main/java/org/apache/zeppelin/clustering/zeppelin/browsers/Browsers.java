@@ -62,7 +62,7 @@ public final class Browsers implements RemoteBrowser.Factory {
     this.notice = notice;
   }
 
-  boolean isStandIn(NotebookSocket socket) {
+  boolean isRemote(NotebookSocket socket) {
     return remoteBrowsers.contains(socket);
   }
 
@@ -121,7 +121,7 @@ public final class Browsers implements RemoteBrowser.Factory {
 
   /** Called with the first message of a user on a connection. */
   void arrived(NotebookSocket socket) {
-    if (!isStandIn(socket)) {
+    if (!isRemote(socket)) {
       notice
           .get()
           .ifPresent(text -> ZeppelinBrowser.send(socket, BrowserMessage.ofAdministrator(text)));
@@ -137,7 +137,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   public int showNotice() {
     List<NotebookSocket> connected =
         subscriptions.all().stream()
-            .filter(socket -> !isStandIn(socket))
+            .filter(socket -> !isRemote(socket))
             .collect(Collectors.toList());
     DaemonThreads.start("cluster-notice", () -> connected.forEach(this::arrived));
     return connected.size();
@@ -163,7 +163,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   public int watching(String noteId) {
     return (int)
         connections(noteId).stream()
-            .filter(socket -> browsers.containsKey(socket) || isStandIn(socket))
+            .filter(socket -> browsers.containsKey(socket) || isRemote(socket))
             .count();
   }
 

@@ -80,7 +80,7 @@ public final class MessageRouter {
                 + " levels");
       }
       Optional<TicketContainer.Entry> sender =
-          browsers.isStandIn(socket) ? passedOn(head) : tickets.apply(head);
+          browsers.isRemote(socket) ? passedOn(head) : tickets.apply(head);
       if (sender.isEmpty()) {
         // Zeppelin refuses and logs the message itself.
         return Optional.of(BrowserMessage.withoutTicket(text, head));
@@ -133,7 +133,7 @@ public final class MessageRouter {
       gate.admitFolderChange(folders(operation, message.text), message.sender);
       return Optional.of(text);
     }
-    if (!browsers.isStandIn(message.socket) && forward(operation, message)) {
+    if (!browsers.isRemote(message.socket) && forward(operation, message)) {
       return Optional.empty();
     }
     String noteId = noteId(message.head, routing, message.viewedHere());

@@ -4,8 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.cron.Firings;
-import org.apache.zeppelin.clustering.cron.NoteOwnership;
+import org.apache.zeppelin.clustering.cron.CronCoordinator;
+import org.apache.zeppelin.clustering.cron.CronNoteClaims;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteRuns;
@@ -38,7 +38,7 @@ public final class ScheduledNotes implements AutoCloseable {
   private final NoteOwners owners;
   private final QuartzJobs jobs;
   private final ZeppelinCron local;
-  private final Firings firings;
+  private final CronCoordinator firings;
   private final ScheduleZone zone;
 
   public ScheduledNotes(
@@ -58,7 +58,7 @@ public final class ScheduledNotes implements AutoCloseable {
         new ZeppelinCron(
             zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone);
     this.firings =
-        new Firings(
+        new CronCoordinator(
             services.metadata(),
             services.servers(),
             new Peers(services.metadata(), services.clients()),
@@ -68,9 +68,9 @@ public final class ScheduledNotes implements AutoCloseable {
             services.settings().cronWaitMillis());
   }
 
-  private static NoteOwnership ownership(OpenNotes open) {
+  private static CronNoteClaims ownership(OpenNotes open) {
     NoteRuns runs = open.runs();
-    return new NoteOwnership() {
+    return new CronNoteClaims() {
       @Override
       public Optional<String> use(String noteId, boolean certain) throws IOException {
         return runs.begin(noteId, certain);
@@ -125,7 +125,7 @@ public final class ScheduledNotes implements AutoCloseable {
       return false;
     }
     String noteId = noteId(context);
-    if (!firings.comes(noteId, SchedulePoint.of(context))) {
+    if (!firings.onFiring(noteId, SchedulePoint.of(context))) {
       return false;
     }
     boolean ready = false;

@@ -23,15 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies notes to {@link PlainFiles}: a minute after the last change, and after 15 minutes at the
- * latest. Follows moves and removals within seconds, and keeps the files of removed notes for a
- * day.
+ * Keeps a copy of all notes as .zpln files up to date. Writes a note a minute after the last
+ * change, and after 15 minutes at the latest. Follows moves and removals within seconds, and keeps
+ * the files of removed notes for a day.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}.
  */
-final class PlainCopies implements AutoCloseable {
+final class NoteExport implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PlainCopies.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NoteExport.class);
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(15);
   private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -40,7 +40,7 @@ final class PlainCopies implements AutoCloseable {
   private static final long REMOVED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private final Metadata metadata;
-  private final PlainFiles files;
+  private final ExportDirectory files;
   private final Texts texts;
   private final LongSupplier nanoTicker;
   private final LongSupplier wallMillis;
@@ -85,9 +85,9 @@ final class PlainCopies implements AutoCloseable {
    * @param nanoTicker monotonic clock in nanoseconds
    * @param wallMillis wall clock, for the times of the files of removed notes
    */
-  PlainCopies(
+  NoteExport(
       Metadata metadata,
-      PlainFiles files,
+      ExportDirectory files,
       Texts texts,
       LongSupplier nanoTicker,
       LongSupplier wallMillis) {

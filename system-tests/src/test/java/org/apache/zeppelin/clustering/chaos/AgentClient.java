@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** Client for the agent in one server. Not thread-safe. */
-final class Door implements AutoCloseable {
+final class AgentClient implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 1_000;
 
@@ -18,7 +18,7 @@ final class Door implements AutoCloseable {
   private Socket socket;
   private BufferedReader in;
 
-  Door(InetSocketAddress address, int answerMillis) {
+  AgentClient(InetSocketAddress address, int answerMillis) {
     this.address = address;
     this.answerMillis = answerMillis;
   }

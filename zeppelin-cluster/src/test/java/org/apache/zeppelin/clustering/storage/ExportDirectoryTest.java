@@ -14,11 +14,11 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-public class PlainFilesTest {
+public class ExportDirectoryTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private static void write(PlainFiles files, String noteId) throws IOException {
+  private static void write(ExportDirectory files, String noteId) throws IOException {
     files.open("store");
     files.write(noteId, "/" + noteId, noteId.getBytes(StandardCharsets.UTF_8), 1_000);
   }
@@ -26,26 +26,26 @@ public class PlainFilesTest {
   @Test
   public void aNoteKeepsItsTextIfAnotherServerWritesToTheSameDirectory() throws IOException {
     Path directory = folder.getRoot().toPath().resolve("copy");
-    PlainFiles other = new PlainFiles(directory, 0);
+    ExportDirectory other = new ExportDirectory(directory, 0);
     other.open("store");
     DurableFiles slow =
         new DurableFiles() {
           @Override
           public void move(Path unfinished, Path file) throws IOException {
-            PlainFilesTest.write(other, "other");
+            ExportDirectoryTest.write(other, "other");
             super.move(unfinished, file);
           }
         };
-    write(new PlainFiles(directory, 0, slow), "own");
+    write(new ExportDirectory(directory, 0, slow), "own");
     assertEquals(Map.of("/own", "own", "/other", "other"), FakeNotes.plain(directory));
   }
 
   @Test
   public void anUnfinishedFileOfACrashedServerIsDeleted() throws IOException {
     Path directory = folder.getRoot().toPath().resolve("copy");
-    write(new PlainFiles(directory, 0), "n");
+    write(new ExportDirectory(directory, 0), "n");
     Path unfinished = Files.createFile(directory.resolve(".unfinished-1"));
-    write(new PlainFiles(directory, 0), "n");
+    write(new ExportDirectory(directory, 0), "n");
     assertFalse(Files.exists(unfinished));
   }
 }

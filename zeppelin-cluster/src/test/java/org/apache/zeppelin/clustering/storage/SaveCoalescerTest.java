@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.After;
 import org.junit.Test;
 
-public class SharedWritesTest {
+public class SaveCoalescerTest {
 
   private static final int WAITING = 5;
 
-  private final SharedWrites writes = new SharedWrites();
+  private final SaveCoalescer writes = new SaveCoalescer();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger written = new AtomicInteger();
   private final CountDownLatch writing = new CountDownLatch(1);
@@ -33,7 +33,7 @@ public class SharedWritesTest {
   }
 
   /** Begins a write that ends with the latch, and five that have to wait for it. */
-  private List<Future<?>> waiting(Object source, SharedWrites.Write write) throws Exception {
+  private List<Future<?>> waiting(Object source, SaveCoalescer.Write write) throws Exception {
     List<Future<?>> all = new ArrayList<>();
     all.add(
         threads.submit(

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * writes only the notes that have changed. The directory is not touched if it has notes that this
  * class did not write.
  */
-final class PlainFiles {
+final class ExportDirectory {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PlainFiles.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ExportDirectory.class);
 
   /** Has the id of the store, and at least the time of the newest file. */
   private static final String MARKER = ".copy-of";
@@ -67,11 +67,11 @@ final class PlainFiles {
   /**
    * @param freeMinBytes free disk space that is reserved for other data
    */
-  PlainFiles(Path directory, long freeMinBytes) {
+  ExportDirectory(Path directory, long freeMinBytes) {
     this(directory, freeMinBytes, new DurableFiles());
   }
 
-  PlainFiles(Path directory, long freeMinBytes, DurableFiles disk) {
+  ExportDirectory(Path directory, long freeMinBytes, DurableFiles disk) {
     this.directory = directory.toAbsolutePath().normalize();
     this.freeMinBytes = freeMinBytes;
     this.disk = disk;

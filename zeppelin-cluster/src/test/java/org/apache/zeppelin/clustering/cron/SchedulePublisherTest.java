@@ -10,20 +10,20 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.junit.Test;
 
 /** A server that has saved a schedule can be lost before the other servers receive it. */
-public class ScheduleNewsTest {
+public class SchedulePublisherTest {
 
   private final CompletableFuture<Result> commit = new CompletableFuture<>();
-  private final ScheduleNews news =
-      new ScheduleNews("host1:6000", mock(LocalCron.class), (key, commands) -> commit, 1);
+  private final SchedulePublisher schedules =
+      new SchedulePublisher("host1:6000", mock(LocalCron.class), (key, commands) -> commit, 1);
 
   @Test
   public void aScheduleIsPublishedWhenItIsCommitted() throws IOException {
     commit.complete(new Result());
-    news.publish("note", "0 0 5 * * ?");
+    schedules.publish("note", "0 0 5 * * ?");
   }
 
   @Test
   public void theUserGetsAnErrorWhileAScheduleIsNotCommitted() {
-    assertThrows(IOException.class, () -> news.publish("note", "0 0 5 * * ?"));
+    assertThrows(IOException.class, () -> schedules.publish("note", "0 0 5 * * ?"));
   }
 }

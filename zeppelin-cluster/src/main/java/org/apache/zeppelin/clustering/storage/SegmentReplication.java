@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * Stores a new segment on this server and on the other replicas at the same time. Each server has
  * its own threads, so one that does not answer delays no save. Any thread may call.
  */
-final class SegmentSenders implements AutoCloseable {
+final class SegmentReplication implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentSenders.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentReplication.class);
 
   private static final int THREADS_PER_SERVER = 16;
   private static final int MAX_WAITING = 1_000;
@@ -41,7 +41,8 @@ final class SegmentSenders implements AutoCloseable {
   /**
    * @param nanoTicker monotonic clock in nanoseconds
    */
-  SegmentSenders(String self, NoteDisk disk, SegmentTransfer transfer, LongSupplier nanoTicker) {
+  SegmentReplication(
+      String self, NoteDisk disk, SegmentTransfer transfer, LongSupplier nanoTicker) {
     this.nanoTicker = nanoTicker;
     this.self = self;
     this.disk = disk;

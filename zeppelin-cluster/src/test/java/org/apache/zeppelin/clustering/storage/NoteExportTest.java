@@ -22,14 +22,14 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-public class PlainCopiesTest {
+public class NoteExportTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final FakeNotes notes = new FakeNotes();
   private final AtomicLong nanos = new AtomicLong();
   private Path directory;
-  private PlainCopies copies;
+  private NoteExport copies;
 
   @Before
   public void up() {
@@ -39,9 +39,9 @@ public class PlainCopiesTest {
 
   private void restart() {
     copies =
-        new PlainCopies(
+        new NoteExport(
             notes.metadata,
-            new PlainFiles(directory, 0),
+            new ExportDirectory(directory, 0),
             notes::read,
             nanos::get,
             () -> TimeUnit.DAYS.toMillis(20_000) + TimeUnit.NANOSECONDS.toMillis(nanos.get()));

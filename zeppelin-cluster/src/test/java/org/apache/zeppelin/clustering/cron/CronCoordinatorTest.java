@@ -44,7 +44,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft and one scheduled note. */
-public class FiringsTest {
+public class CronCoordinatorTest {
 
   private static final String NOTE = "note";
   private static final long WAIT_MILLIS = 200;
@@ -58,10 +58,10 @@ public class FiringsTest {
   private final List<Long> runs = new CopyOnWriteArrayList<>();
 
   /** Replaces a server's Zeppelin. A run of the note adds its scheduled time to {@code runs}. */
-  private final class Local implements LocalCron, NoteOwnership {
+  private final class Local implements LocalCron, CronNoteClaims {
     final TestNode node;
     final Map<String, String> schedules = new ConcurrentHashMap<>();
-    final Firings firings;
+    final CronCoordinator firings;
     final AtomicInteger uses = new AtomicInteger();
 
     volatile String removed = "";
@@ -72,7 +72,7 @@ public class FiringsTest {
     Local(TestNode node) {
       this.node = node;
       this.firings =
-          new Firings(
+          new CronCoordinator(
               node.metadata,
               node.servers,
               new Peers(node.metadata, node.clients),
@@ -166,8 +166,8 @@ public class FiringsTest {
     }
 
     /** Fires the schedule on this server, and runs the note if this server must do that. */
-    void comes(long time) throws IOException {
-      if (firings.comes(NOTE, time)) {
+    void onFiring(long time) throws IOException {
+      if (firings.onFiring(NOTE, time)) {
         run(NOTE);
         firings.ended(NOTE);
       }
@@ -221,7 +221,7 @@ public class FiringsTest {
           come.add(
               clocks.submit(
                   () -> {
-                    local.comes(point);
+                    local.onFiring(point);
                     return null;
                   }));
         }
@@ -241,21 +241,21 @@ public class FiringsTest {
    */
   @Test
   public void aNoteIsInUseFromTheDecisionToTheEndOfItsRun() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     assertEquals(1, local(0).uses.get());
-    local(0).comes(2);
+    local(0).onFiring(2);
     assertEquals("a skipped firing does not use the note", 1, local(0).uses.get());
     local(0).firings.ended(NOTE);
     assertEquals(0, local(0).uses.get());
     local(0).unscheduled.add(3L);
-    local(0).comes(3);
+    local(0).onFiring(3);
     assertEquals(0, local(0).uses.get());
   }
 
   /** Otherwise the note would stay on its server, and delay every drain. */
   @Test
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     local(0).firings.removed(NOTE, true);
     local(0).firings.ended(NOTE);
     assertEquals(0, local(0).uses.get());
@@ -264,7 +264,7 @@ public class FiringsTest {
   @Test
   public void removedNotesDoNotStayInMemory() throws Exception {
     for (Local local : locals) {
-      local.comes(1);
+      local.onFiring(1);
       local.removed = NOTE;
       local.firings.asked("another note", 1);
       assertEquals(1, local.firings.size());
@@ -273,11 +273,11 @@ public class FiringsTest {
 
   @Test
   public void anotherServerRunsTheNoteAfterItsOwnerHasCrashed() throws Exception {
-    local(0).comes(1);
+    local(0).onFiring(1);
     crash(0);
     for (long time = 2; time <= 4; time++) {
-      local(1).comes(time);
-      local(2).comes(time);
+      local(1).onFiring(time);
+      local(2).onFiring(time);
       awaitRun(time);
     }
     assertEquals(upTo(4), runs);
@@ -285,10 +285,10 @@ public class FiringsTest {
 
   @Test
   public void theNextOwnerRunsAFiringThatWasTakenButNotBegun() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     for (int server = 1; server < nodes.size(); server++) {
-      local(server).comes(1);
-      local(server).comes(2);
+      local(server).onFiring(1);
+      local(server).onFiring(2);
     }
     assertEquals(List.of(), runs);
     crash(0);
@@ -299,7 +299,7 @@ public class FiringsTest {
   /** A drained server gives away its notes after a time limit, also while a process starts. */
   @Test
   public void theNextOwnerRunsAFiringWhoseServerLostTheNoteBeforeTheRunBegan() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     loseNote();
     local(0).firings.ended(NOTE);
     awaitRun(1);
@@ -308,10 +308,10 @@ public class FiringsTest {
 
   @Test
   public void aRunThatEndsWithoutAParagraphIsNotRepeated() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     local(0).firings.ended(NOTE);
-    local(1).comes(1);
-    local(0).comes(2);
+    local(1).onFiring(1);
+    local(0).onFiring(2);
     awaitRun(2);
     assertEquals(List.of(2L), runs);
   }
@@ -323,19 +323,19 @@ public class FiringsTest {
 
   @Test
   public void aRunThatHadBegunIsNotRepeated() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     local(0).begin();
-    local(1).comes(1);
+    local(1).onFiring(1);
     crash(0);
-    local(1).comes(2);
-    local(2).comes(2);
+    local(1).onFiring(2);
+    local(2).onFiring(2);
     awaitRun(2);
     assertEquals(upTo(2), runs);
   }
 
   @Test
   public void aServerThatLostItsSessionCannotBeginARun() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     Local other = local(1);
     String taken = local(0).entry().getRunnerSession();
     Blocking.await(
@@ -348,8 +348,8 @@ public class FiringsTest {
 
   @Test
   public void theOwnerIsAskedToDecideIfItsScheduleHasNotFired() throws Exception {
-    local(0).comes(1);
-    local(2).comes(2);
+    local(0).onFiring(1);
+    local(2).onFiring(2);
     awaitRun(2);
     assertEquals(nodes.get(0).id, local(1).otherOwner(NOTE, true).get());
     assertEquals(upTo(2), runs);
@@ -357,14 +357,14 @@ public class FiringsTest {
 
   @Test
   public void firingsThatAreNotInTheOwnersScheduleAreNotRun() throws Exception {
-    local(0).comes(1);
+    local(0).onFiring(1);
     local(0).unscheduled.add(2L);
-    local(1).comes(2);
+    local(1).onFiring(2);
     // Otherwise the other server would ask again and again.
     TestNodes.await(
         "the refusal is committed", () -> local(0).entry().getDecidedMillis().contains(2L));
-    local(0).comes(2);
-    local(0).comes(3);
+    local(0).onFiring(2);
+    local(0).onFiring(3);
     awaitRun(3);
     TestNodes.await(
         "all servers have the decision",
@@ -374,14 +374,14 @@ public class FiringsTest {
 
   @Test
   public void firingsDuringARunAreSkippedOnAllServers() throws Exception {
-    assertTrue(local(0).firings.comes(NOTE, 1));
+    assertTrue(local(0).firings.onFiring(NOTE, 1));
     local(0).begin();
     for (Local local : locals) {
-      assertFalse(local.firings.comes(NOTE, 2));
+      assertFalse(local.firings.onFiring(NOTE, 2));
     }
     local(0).firings.ended(NOTE);
     for (Local local : locals) {
-      local.comes(3);
+      local.onFiring(3);
     }
     awaitRun(3);
     assertEquals(List.of(1L, 3L), runs);

@@ -24,17 +24,17 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Server a has an empty disk. The notes were saved on the replicas a, b and c. */
-public class SegmentUpkeepTest {
+public class SegmentRepairTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private SegmentServers servers;
-  private SegmentUpkeep upkeep;
+  private SegmentRepair repair;
 
   @Before
   public void start() throws IOException {
     servers = new SegmentServers(folder.newFolder());
-    upkeep = new SegmentUpkeep(servers.disk(), servers.transfer());
+    repair = new SegmentRepair(servers.disk(), servers.transfer());
     servers.commit(
         EntryCommands.set(
             Keys.NOTE_STORE, 0, EntryValue.store(new StoreEntry("id", List.of("a", "b", "c")))));
@@ -55,16 +55,16 @@ public class SegmentUpkeepTest {
     servers.joins("b");
     servers.has("b", note.ref(), note.content());
     servers.isOffline("c");
-    upkeep.run(servers.metadata());
-    assertEquals("c can have the revisions", 0, upkeep.complete());
+    repair.run(servers.metadata());
+    assertEquals("c can have the revisions", 0, repair.complete());
 
     servers.joins("c");
-    upkeep.run(servers.metadata());
-    assertEquals(servers.metadata().index(), upkeep.complete());
+    repair.run(servers.metadata());
+    assertEquals(servers.metadata().index(), repair.complete());
     assertTrue("the rest of the note", servers.store().has("n", note.ref()));
 
     servers.has("c", revisions.ref(), revisions.content());
-    upkeep.run(servers.metadata());
+    repair.run(servers.metadata());
     assertTrue("found after all", servers.store().has("n", revisions.ref()));
   }
 
@@ -84,9 +84,9 @@ public class SegmentUpkeepTest {
     servers.store().write("n", garbage);
     servers.joins("b");
     servers.joins("c");
-    upkeep.run(servers.metadata());
-    upkeep.run(servers.metadata());
-    assertEquals("one segment is lost", 1, upkeep.state().getLostNotes());
+    repair.run(servers.metadata());
+    repair.run(servers.metadata());
+    assertEquals("one segment is lost", 1, repair.state().getLostNotes());
     assertEquals(List.of(newest.ref().id()), servers.store().segments("n"));
   }
 
@@ -96,20 +96,20 @@ public class SegmentUpkeepTest {
     servers.commit(
         EntryCommands.set(
             Keys.content("n"), 0, EntryValue.content(new ContentEntry(Pointers.to(note.ref())))));
-    assertEquals("not compared yet", new NoteCopies(false, 0, 0, 0), upkeep.state());
+    assertEquals("not compared yet", new NoteCopies(false, 0, 0, 0), repair.state());
     servers.joins("b");
     servers.joins("c");
     servers.isOffline("c");
-    upkeep.run(servers.metadata());
-    assertEquals("c can have it", new NoteCopies(false, 1, 0, 0), upkeep.state());
+    repair.run(servers.metadata());
+    assertEquals("c can have it", new NoteCopies(false, 1, 0, 0), repair.state());
 
     servers.joins("c");
-    upkeep.run(servers.metadata());
-    upkeep.run(servers.metadata());
-    assertEquals("no replica has it", new NoteCopies(true, 0, 1, 0), upkeep.state());
+    repair.run(servers.metadata());
+    repair.run(servers.metadata());
+    assertEquals("no replica has it", new NoteCopies(true, 0, 1, 0), repair.state());
 
     servers.has("c", note.ref(), note.content());
-    upkeep.run(servers.metadata());
-    assertEquals(new NoteCopies(true, 0, 0, 0), upkeep.state());
+    repair.run(servers.metadata());
+    assertEquals(new NoteCopies(true, 0, 0, 0), repair.state());
   }
 }

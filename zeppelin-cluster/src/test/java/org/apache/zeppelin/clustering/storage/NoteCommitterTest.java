@@ -26,7 +26,7 @@ import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.junit.Test;
 
-public class PointerSavesTest {
+public class NoteCommitterTest {
 
   private static final int REPLICAS_COMMAND = 2;
 
@@ -52,20 +52,21 @@ public class PointerSavesTest {
               return CompletableFuture.completedFuture(
                   conflict.setFailedCommand(REPLICAS_COMMAND).setCurrent(replicas()));
             });
-    SegmentSenders senders = mock(SegmentSenders.class);
+    SegmentReplication replication = mock(SegmentReplication.class);
     doAnswer(
             call -> {
               NoteSave save = call.getArgument(0);
               save.stored("a", save.replicasVersion());
               return null;
             })
-        .when(senders)
+        .when(replication)
         .send(any(), any(), any());
 
-    PointerSaves saves = new PointerSaves(metadata, senders, new RecentTexts(0));
+    NoteCommitter saves = new NoteCommitter(metadata, replication, new NoteTextCache(0));
     NewSegment segment =
         NewSegment.of("n", saves.next(1), StoredText.NONE, new byte[0]).orElseThrow();
-    SavedText next = new SavedText(0, new ContentEntry(Pointers.to(segment.ref())), segment.text());
+    CommittedNote next =
+        new CommittedNote(0, new ContentEntry(Pointers.to(segment.ref())), segment.text());
     assertThrows(IOException.class, () -> saves.save("n", 1, next, segment, List.of()));
   }
 }

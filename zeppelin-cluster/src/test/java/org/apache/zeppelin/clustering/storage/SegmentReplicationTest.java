@@ -33,7 +33,7 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Server a saves a note on the replicas a, b and c. */
-public class SegmentSendersTest {
+public class SegmentReplicationTest {
 
   private static final String NOTE = "n";
 
@@ -41,18 +41,18 @@ public class SegmentSendersTest {
 
   private final CountDownLatch end = new CountDownLatch(1);
   private SegmentServers servers;
-  private SegmentSenders senders;
+  private SegmentReplication replication;
 
   @Before
   public void start() throws Exception {
     servers = new SegmentServers(folder.newFolder());
-    senders = new SegmentSenders("a", servers.disk(), servers.transfer(), System::nanoTime);
+    replication = new SegmentReplication("a", servers.disk(), servers.transfer(), System::nanoTime);
   }
 
   @After
   public void stop() {
     end.countDown();
-    senders.close();
+    replication.close();
   }
 
   private static NewSegment segment(int bytes) {
@@ -105,7 +105,7 @@ public class SegmentSendersTest {
     storesLargeSegments("b", b);
     storesLargeSegments("c", c);
     NoteSave save = save(segment);
-    senders.send(save, NOTE, segment);
+    replication.send(save, NOTE, segment);
     assertEquals(NoteSave.Step.COMMIT, save.step());
     assertArrayEquals(segment.content(), b.toByteArray());
     assertArrayEquals(segment.content(), c.toByteArray());
@@ -124,7 +124,7 @@ public class SegmentSendersTest {
     servers.stores("c", call -> {});
     NewSegment segment = segment(6 << 20);
     NoteSave save = save(segment);
-    senders.send(save, NOTE, segment);
+    replication.send(save, NOTE, segment);
     assertEquals(NoteSave.Step.COMMIT, save.step());
   }
 
@@ -134,7 +134,7 @@ public class SegmentSendersTest {
     servers.stores("c", call -> awaitEnd());
     NewSegment segment = segment(10);
     String message =
-        assertThrows(IOException.class, () -> senders.send(save(segment), NOTE, segment))
+        assertThrows(IOException.class, () -> replication.send(save(segment), NOTE, segment))
             .getMessage();
     assertTrue(message, message.contains("b: no answer within 500 ms. c: no answer within 500 ms"));
   }
@@ -153,7 +153,7 @@ public class SegmentSendersTest {
           });
     }
     NewSegment segment = segment(10);
-    assertThrows(IOException.class, () -> senders.send(save(segment), NOTE, segment));
+    assertThrows(IOException.class, () -> replication.send(save(segment), NOTE, segment));
     assertEquals("both servers were asked", 0, written.getCount());
     awaitSegments(0);
   }

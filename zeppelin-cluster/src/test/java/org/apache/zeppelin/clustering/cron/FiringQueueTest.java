@@ -13,22 +13,22 @@ import static org.mockito.Mockito.when;
 import org.junit.Test;
 
 /** An error in one firing must not stop the schedule of the note. */
-public class NoteFiringsTest {
+public class FiringQueueTest {
 
   private final FiringClaims claims = mock(FiringClaims.class);
-  private final NoteFirings.Surroundings around = mock(NoteFirings.Surroundings.class);
-  private final NoteFirings firings = new NoteFirings("note", claims, around);
+  private final FiringQueue.Callbacks callbacks = mock(FiringQueue.Callbacks.class);
+  private final FiringQueue firings = new FiringQueue("note", claims, callbacks);
 
   @Test
   public void aFailedDecisionIsRetried() {
     when(claims.decide(anyString(), anyLong()))
         .thenThrow(new OutOfMemoryError("on purpose"))
         .thenReturn(FiringClaims.Outcome.DECIDED);
-    assertThrows(OutOfMemoryError.class, () -> firings.comes(60_000));
-    verify(around).recheckLater(firings);
+    assertThrows(OutOfMemoryError.class, () -> firings.onFiring(60_000));
+    verify(callbacks).recheckLater(firings);
     firings.recheck();
     verify(claims, times(2)).decide("note", 60_000);
-    assertFalse(firings.comes(120_000));
+    assertFalse(firings.onFiring(120_000));
     verify(claims).decide("note", 120_000);
   }
 }

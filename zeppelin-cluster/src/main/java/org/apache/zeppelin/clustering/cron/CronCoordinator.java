@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs scheduled notes, each firing once in the cluster. Every server has every schedule. The log
- * has one decision for each firing.
+ * Runs scheduled notes, each firing at most once in the cluster. Every server has every schedule.
+ * The log has one decision for each firing.
  *
  * <p>The owner of the note runs it. The other servers wait for the decision. If there is none in
  * time, they ask the owner of the note.
@@ -39,9 +39,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Thread safe.
  */
-public final class Firings implements AutoCloseable {
+public final class CronCoordinator implements AutoCloseable {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(Firings.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(CronCoordinator.class);
   private static final long ASK_MILLIS = 5_000;
 
   /** Longer than the election of a leader. */
@@ -52,11 +52,11 @@ public final class Firings implements AutoCloseable {
   private final Peers peers;
   private final LocalCron local;
   private final FiringClaims claims;
-  private final ScheduleNews news;
+  private final SchedulePublisher schedules;
   private final RetryingWriter retryingWriter;
   private final long waitMillis;
-  private final Map<String, NoteFirings> notes = new ConcurrentHashMap<>();
-  private final NoteFirings.Surroundings around = new Around();
+  private final Map<String, FiringQueue> notes = new ConcurrentHashMap<>();
+  private final FiringQueue.Callbacks callbacks = new QueueCallbacks();
   private final ExecutorService executor;
   private final ScheduledExecutorService timer;
   private Watch watch;
@@ -64,11 +64,11 @@ public final class Firings implements AutoCloseable {
   /**
    * @param waitMillis how long other servers wait for a decision before they ask the owner
    */
-  public Firings(
+  public CronCoordinator(
       Metadata metadata,
       Servers servers,
       Peers peers,
-      NoteOwnership owners,
+      CronNoteClaims owners,
       LocalCron local,
       RetryingWriter retryingWriter,
       long waitMillis) {
@@ -78,7 +78,7 @@ public final class Firings implements AutoCloseable {
     this.local = local;
     this.claims = new FiringClaims(metadata, servers, owners, local, retryingWriter);
     this.retryingWriter = retryingWriter;
-    this.news = new ScheduleNews(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
+    this.schedules = new SchedulePublisher(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
     this.waitMillis = waitMillis;
     this.executor = DaemonThreads.cached("cluster-cron");
     this.timer = DaemonThreads.scheduler("cluster-cron-timer");
@@ -91,7 +91,7 @@ public final class Firings implements AutoCloseable {
         new SessionListener() {
           @Override
           public void onSessionOpened(String session) {
-            soon(Firings.this::findLeft);
+            soon(CronCoordinator.this::findLeft);
           }
         });
   }
@@ -101,11 +101,11 @@ public final class Firings implements AutoCloseable {
    *
    * @return true if the calling thread must run the note, and call {@link #ended} after it
    */
-  public boolean comes(String noteId, long scheduledMillis) {
-    return of(noteId).comes(scheduledMillis);
+  public boolean onFiring(String noteId, long scheduledMillis) {
+    return of(noteId).onFiring(scheduledMillis);
   }
 
-  /** Ends the run that {@link #comes} requested, whether it failed or not. */
+  /** Ends the run that {@link #onFiring} requested, whether it failed or not. */
   public void ended(String noteId) {
     notes.get(noteId).ended();
   }
@@ -116,7 +116,7 @@ public final class Firings implements AutoCloseable {
    * @throws IOException if the paragraph belongs to a firing that another server may run
    */
   public void begins(String noteId) throws IOException {
-    NoteFirings firings = noteId == null ? null : notes.get(noteId);
+    FiringQueue firings = noteId == null ? null : notes.get(noteId);
     if (firings != null) {
       firings.begins();
     }
@@ -135,7 +135,7 @@ public final class Firings implements AutoCloseable {
    * @throws IOException if that takes too long, with a message for the user
    */
   public void scheduleChanged(String noteId, String cron) throws IOException {
-    news.publish(noteId, cron);
+    schedules.publish(noteId, cron);
   }
 
   /**
@@ -145,7 +145,7 @@ public final class Firings implements AutoCloseable {
    */
   public void removed(String noteId, boolean scheduled) {
     if (scheduled) {
-      news.tell(noteId, null);
+      schedules.publishAsync(noteId, null);
     }
     if (metadata.local().get(Keys.firing(noteId)).isPresent()) {
       retryingWriter.commit(
@@ -153,12 +153,12 @@ public final class Firings implements AutoCloseable {
     }
   }
 
-  private NoteFirings of(String noteId) {
+  private FiringQueue of(String noteId) {
     if (!notes.containsKey(noteId)) {
       // Otherwise removed notes would stay in memory.
       notes.entrySet().removeIf(e -> !local.present(e.getKey()) && e.getValue().idle());
     }
-    return notes.computeIfAbsent(noteId, id -> new NoteFirings(id, claims, around));
+    return notes.computeIfAbsent(noteId, id -> new FiringQueue(id, claims, callbacks));
   }
 
   /** Number of notes whose firings are in memory. */
@@ -202,14 +202,14 @@ public final class Firings implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  private final class Around implements NoteFirings.Surroundings {
+  private final class QueueCallbacks implements FiringQueue.Callbacks {
     @Override
-    public void attendSoon(NoteFirings firings) {
-      soon(firings::attend);
+    public void processSoon(FiringQueue firings) {
+      soon(firings::processDue);
     }
 
     @Override
-    public void recheckLater(NoteFirings firings) {
+    public void recheckLater(FiringQueue firings) {
       try {
         timer.schedule(() -> soon(firings::recheck), waitMillis, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
@@ -244,11 +244,11 @@ public final class Firings implements AutoCloseable {
     public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
       boolean firing = key.startsWith(Keys.FIRING_PREFIX);
       if (firing) {
-        after.ifPresent(Firings.this::addIfLeft);
+        after.ifPresent(CronCoordinator.this::addIfLeft);
       }
       boolean unowned = key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty();
       if (firing || unowned) {
-        NoteFirings firings = notes.get(noteId(key));
+        FiringQueue firings = notes.get(noteId(key));
         if (firings != null) {
           firings.changed();
         }
@@ -271,12 +271,12 @@ public final class Firings implements AutoCloseable {
           }
         }
       }
-      notes.values().forEach(NoteFirings::changed);
+      notes.values().forEach(FiringQueue::changed);
     }
 
     @Override
     public void published(long index, String topic, byte[] payload) {
-      news.heard(topic, payload);
+      schedules.onPublished(topic, payload);
     }
 
     @Override

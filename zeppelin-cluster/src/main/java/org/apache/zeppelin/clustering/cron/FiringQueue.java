@@ -11,13 +11,13 @@ import org.slf4j.LoggerFactory;
  * Handles the firings of one note on this server, in their order and one at a time. Undecided
  * firings wait here.
  */
-final class NoteFirings {
+final class FiringQueue {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(NoteFirings.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(FiringQueue.class);
 
   private final String noteId;
   private final FiringClaims claims;
-  private final Surroundings around;
+  private final Callbacks callbacks;
 
   /** Scheduled times of the due firings. */
   private final TreeSet<Long> due = new TreeSet<>();
@@ -31,19 +31,19 @@ final class NoteFirings {
   private boolean rechecks;
   private FiringRun run;
 
-  NoteFirings(String noteId, FiringClaims claims, Surroundings around) {
+  FiringQueue(String noteId, FiringClaims claims, Callbacks callbacks) {
     this.noteId = noteId;
     this.claims = claims;
-    this.around = around;
+    this.callbacks = callbacks;
   }
 
   /** Services for the firings of a note. {@link #run} and {@link #ask} block. */
-  interface Surroundings {
-    /** Calls {@link NoteFirings#attend} on another thread. */
-    void attendSoon(NoteFirings firings);
+  interface Callbacks {
+    /** Calls {@link FiringQueue#processDue} on another thread. */
+    void processSoon(FiringQueue firings);
 
-    /** Calls {@link NoteFirings#recheck} after the waiting time. */
-    void recheckLater(NoteFirings firings);
+    /** Calls {@link FiringQueue#recheck} after the waiting time. */
+    void recheckLater(FiringQueue firings);
 
     /** Runs the note as its schedule does. Returns when the run has ended. */
     void run(String noteId);
@@ -57,7 +57,7 @@ final class NoteFirings {
    *
    * @return true if the calling thread must run the note, and call {@link #ended} after it
    */
-  boolean comes(long time) {
+  boolean onFiring(long time) {
     FiringRun running;
     synchronized (this) {
       running = run;
@@ -96,7 +96,7 @@ final class NoteFirings {
       }
       due.add(time);
     }
-    around.attendSoon(this);
+    callbacks.processSoon(this);
   }
 
   /** True while no firing is due, and no thread decides firings or runs the note. */
@@ -115,7 +115,7 @@ final class NoteFirings {
         return;
       }
     }
-    around.attendSoon(this);
+    callbacks.processSoon(this);
   }
 
   /** Checks due firings again, and asks the owner to decide them. */
@@ -123,14 +123,14 @@ final class NoteFirings {
     synchronized (this) {
       rechecks = false;
     }
-    attend(true);
+    processDue(true);
   }
 
-  void attend() {
-    attend(false);
+  void processDue() {
+    processDue(false);
   }
 
-  private void attend(boolean ask) {
+  private void processDue(boolean ask) {
     synchronized (this) {
       if (working) {
         again = true;
@@ -142,7 +142,7 @@ final class NoteFirings {
     try {
       while (advance(ask)) {
         try {
-          around.run(noteId);
+          callbacks.run(noteId);
         } finally {
           endRun();
         }
@@ -160,7 +160,7 @@ final class NoteFirings {
     working = false;
     if (!due.isEmpty() && !rechecks) {
       rechecks = true;
-      around.recheckLater(this);
+      callbacks.recheckLater(this);
     }
   }
 
@@ -175,7 +175,7 @@ final class NoteFirings {
     }
   }
 
-  /** Ends the run that {@link #comes} requested. */
+  /** Ends the run that {@link #onFiring} requested. */
   void ended() {
     boolean more;
     try {
@@ -187,7 +187,7 @@ final class NoteFirings {
       }
     }
     if (more) {
-      around.attendSoon(this);
+      callbacks.processSoon(this);
     }
   }
 
@@ -237,11 +237,11 @@ final class NoteFirings {
         working = false;
         if (!rechecks) {
           rechecks = true;
-          around.recheckLater(this);
+          callbacks.recheckLater(this);
         }
       }
       if (ask) {
-        outcome.other().ifPresent(other -> around.ask(other, noteId, time));
+        outcome.other().ifPresent(other -> callbacks.ask(other, noteId, time));
       }
       return false;
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Claims notes for scheduled runs. Thread safe. */
-public interface NoteOwnership {
+public interface CronNoteClaims {
 
   /**
    * Makes this server the owner of the note if nobody owns it. If this server is the owner, it

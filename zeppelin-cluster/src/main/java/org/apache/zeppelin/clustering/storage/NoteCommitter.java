@@ -21,10 +21,10 @@ import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 
 /**
- * Replaces the pointer to a note: sends the new segment to the replicas, then commits the pointer.
- * Any thread may call; a note has one save at a time.
+ * Makes a save durable: stores its segment on a majority of replicas, then commits the pointer. Any
+ * thread may call; a note has one save at a time.
  */
-final class PointerSaves {
+final class NoteCommitter {
 
   /** The replicas change rarely, and the segment is sent again after each change. */
   private static final int MAX_SENT = 10;
@@ -33,8 +33,8 @@ final class PointerSaves {
   private static final long LOOK_MILLIS = 100;
 
   private final Metadata metadata;
-  private final SegmentSenders senders;
-  private final RecentTexts recent;
+  private final SegmentReplication replication;
+  private final NoteTextCache recent;
 
   /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
@@ -42,9 +42,9 @@ final class PointerSaves {
   /**
    * @param recent gets the text of each note that was saved
    */
-  PointerSaves(Metadata metadata, SegmentSenders senders, RecentTexts recent) {
+  NoteCommitter(Metadata metadata, SegmentReplication replication, NoteTextCache recent) {
     this.metadata = metadata;
-    this.senders = senders;
+    this.replication = replication;
     this.recent = recent;
   }
 
@@ -63,7 +63,7 @@ final class PointerSaves {
    * @throws MetadataException if the outcome is unknown
    */
   NoteSave.Step save(
-      String noteId, long claim, SavedText next, NewSegment segment, List<Command> with)
+      String noteId, long claim, CommittedNote next, NewSegment segment, List<Command> with)
       throws IOException {
     NoteSave save = new NoteSave(noteId, claim, next.version(), next.pointer(), replicas());
     int sent = 0;
@@ -74,7 +74,7 @@ final class PointerSaves {
             throw new IOException(
                 "the replicas have changed " + MAX_SENT + " times during the save");
           }
-          senders.send(save, noteId, segment);
+          replication.send(save, noteId, segment);
           break;
         case COMMIT:
           commit(save, noteId, with, next);
@@ -91,7 +91,7 @@ final class PointerSaves {
    * @param with as for {@link #save}
    * @return as {@link #save}
    */
-  NoteSave.Step confirm(String noteId, long claim, SavedText last, List<Command> with) {
+  NoteSave.Step confirm(String noteId, long claim, CommittedNote last, List<Command> with) {
     NoteSave save = NoteSave.unchanged(noteId, claim, last.version(), last.pointer());
     commit(save, noteId, with, last);
     return save.step();
@@ -109,13 +109,13 @@ final class PointerSaves {
     return result == NoteSave.Step.SAVED;
   }
 
-  private void commit(NoteSave save, String noteId, List<Command> with, SavedText next) {
+  private void commit(NoteSave save, String noteId, List<Command> with, CommittedNote next) {
     List<Command> commands = new ArrayList<>(save.commands());
     commands.addAll(with);
     Result result = Blocking.await(metadata.commit(commands));
     save.committed(result);
     if (result.getCode() == ResultCode.OK) {
-      recent.put(noteId, new SavedText(result.getIndex(), next.pointer(), next.text()));
+      recent.put(noteId, new CommittedNote(result.getIndex(), next.pointer(), next.text()));
     } else if (save.step() == NoteSave.Step.SAVED) {
       // An earlier attempt was committed. Its version is unknown here.
       recent.remove(noteId);

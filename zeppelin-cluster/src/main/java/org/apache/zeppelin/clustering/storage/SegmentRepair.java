@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * Reads missing segments from other servers, and deletes those that no pointer needs. One thread
  * calls {@link #run} every second; any thread may call the other methods.
  */
-final class SegmentUpkeep {
+final class SegmentRepair {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentUpkeep.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentRepair.class);
 
   private static final int ROUNDS = 4;
   private static final long UNKNOWN = -1;
@@ -75,7 +75,7 @@ final class SegmentUpkeep {
 
   private volatile long complete;
 
-  SegmentUpkeep(NoteDisk disk, SegmentTransfer transfer) {
+  SegmentRepair(NoteDisk disk, SegmentTransfer transfer) {
     this.disk = disk;
     this.transfer = transfer;
   }

@@ -36,18 +36,18 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  * of all that this server has applied. Any other answer begins with {@code ERR}, and leaves the
  * outcome of a change unknown.
  */
-final class ScratchDoor {
+final class AgentServer {
 
   private static final long ANSWER_SECONDS = 20;
 
   private final Metadata metadata;
 
-  ScratchDoor(Metadata metadata) {
+  AgentServer(Metadata metadata) {
     this.metadata = metadata;
   }
 
   void serve(Socket socket) {
-    ChaosAgent.background("chaos-door", () -> talk(socket));
+    ChaosAgent.background("chaos-agent-call", () -> talk(socket));
   }
 
   private void talk(Socket connection) {

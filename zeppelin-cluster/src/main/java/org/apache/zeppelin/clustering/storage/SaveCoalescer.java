@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Writes each note once at a time. Threads that save a note while it is being written share the
- * next write, which contains the edits of all of them. Any thread may call.
+ * Serializes the saves of each note, and combines the waiting ones into one write, which contains
+ * the edits of all of them. Any thread may call.
  */
-final class SharedWrites {
+final class SaveCoalescer {
 
   /** Reads the content of a note and saves it. */
   @FunctionalInterface
@@ -17,10 +17,10 @@ final class SharedWrites {
     void run() throws IOException;
   }
 
-  private final Map<String, Turns> notes = new HashMap<>();
+  private final Map<String, Savers> notes = new HashMap<>();
 
   /** The threads that save one note. A thread holds the monitor while it writes. */
-  private static final class Turns {
+  private static final class Savers {
     // Guarded by notes.
     private int threads;
     private long arrived;
@@ -38,37 +38,37 @@ final class SharedWrites {
    * @throws IOException that the write has thrown, on this thread or another one
    */
   void write(String noteId, Object source, Write write) throws IOException {
-    Turns turns;
+    Savers savers;
     long own;
     synchronized (notes) {
-      turns = notes.computeIfAbsent(noteId, id -> new Turns());
-      turns.threads++;
-      own = ++turns.arrived;
+      savers = notes.computeIfAbsent(noteId, id -> new Savers());
+      savers.threads++;
+      own = ++savers.arrived;
     }
     try {
-      synchronized (turns) {
-        if (turns.covered >= own && turns.source == source) {
-          if (turns.failure != null) {
-            throw new IOException(turns.failure.getMessage(), turns.failure);
+      synchronized (savers) {
+        if (savers.covered >= own && savers.source == source) {
+          if (savers.failure != null) {
+            throw new IOException(savers.failure.getMessage(), savers.failure);
           }
           return;
         }
-        run(turns, source, write);
+        run(savers, source, write);
       }
     } finally {
       synchronized (notes) {
-        turns.threads--;
-        if (turns.threads == 0) {
+        savers.threads--;
+        if (savers.threads == 0) {
           notes.remove(noteId);
         }
       }
     }
   }
 
-  private void run(Turns turns, Object source, Write write) throws IOException {
+  private void run(Savers savers, Object source, Write write) throws IOException {
     long arrived;
     synchronized (notes) {
-      arrived = turns.arrived;
+      arrived = savers.arrived;
     }
     IOException failure = null;
     try {
@@ -77,9 +77,9 @@ final class SharedWrites {
       failure = e;
     }
     // Not reached after other exceptions: then each thread writes by itself.
-    turns.failure = failure;
-    turns.source = source;
-    turns.covered = arrived;
+    savers.failure = failure;
+    savers.source = source;
+    savers.covered = arrived;
     if (failure != null) {
       throw failure;
     }

@@ -5,10 +5,10 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.StoredText;
 
 /** The text of a note, and the pointer to it in the metadata. Immutable. */
-final class SavedText {
+final class CommittedNote {
 
   /** The predecessor of the first text of a note. */
-  static final SavedText NONE = new SavedText(0, null, StoredText.NONE);
+  static final CommittedNote NONE = new CommittedNote(0, null, StoredText.NONE);
 
   private final long version;
   private final ContentEntry pointer;
@@ -17,7 +17,7 @@ final class SavedText {
   /**
    * @param version of the pointer
    */
-  SavedText(long version, ContentEntry pointer, StoredText text) {
+  CommittedNote(long version, ContentEntry pointer, StoredText text) {
     this.version = version;
     this.pointer = pointer;
     this.text = text;

@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
 
 /** Publishes changed schedules to the other servers, and applies their changes. Thread safe. */
-final class ScheduleNews {
+final class SchedulePublisher {
 
   private static final String TOPIC = "schedule";
 
@@ -26,7 +26,7 @@ final class ScheduleNews {
   /**
    * @param waitMillis longest time that {@link #publish} takes
    */
-  ScheduleNews(String self, LocalCron local, RetryingWriter retryingWriter, long waitMillis) {
+  SchedulePublisher(String self, LocalCron local, RetryingWriter retryingWriter, long waitMillis) {
     this.self = self;
     this.local = local;
     this.retryingWriter = retryingWriter;
@@ -41,7 +41,7 @@ final class ScheduleNews {
    */
   void publish(String noteId, String cron) throws IOException {
     try {
-      tell(noteId, cron).get(waitMillis, TimeUnit.MILLISECONDS);
+      publishAsync(noteId, cron).get(waitMillis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw notPublished(e);
     } catch (InterruptedException e) {
@@ -62,7 +62,7 @@ final class ScheduleNews {
    *
    * @param cron null if the note has no schedule any more
    */
-  CompletableFuture<?> tell(String noteId, String cron) {
+  CompletableFuture<?> publishAsync(String noteId, String cron) {
     ScheduleChange change = new ScheduleChange(self, noteId);
     if (cron != null) {
       change.setCron(cron);
@@ -73,7 +73,7 @@ final class ScheduleNews {
     return retryingWriter.commit(TOPIC + "/" + noteId, List.of(Command.publish(publish)));
   }
 
-  void heard(String topic, byte[] payload) {
+  void onPublished(String topic, byte[] payload) {
     if (topic.equals(TOPIC)) {
       ScheduleChange change = Codec.decode(payload, new ScheduleChange());
       if (!change.getServer().equals(self)) {
