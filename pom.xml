@@ -79,7 +79,7 @@
     <test.servers>%regex[.*/Shared(Notes|Processes)IT.*]</test.servers>
     <test.skip.units>false</test.skip.units>
     <!-- Where the servers of tests keep the notes: zeppelin.cluster.notes.storage. -->
-    <test.storage>shared</test.storage>
+    <test.storage>auto</test.storage>
   </properties>
 
   <profiles>

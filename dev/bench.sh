@@ -14,9 +14,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   start          time until the first result of a paragraph, and of later ones, if the interpreter
                  process is on another server; compared with one plain Zeppelin
   notes          runs and edits through a server that does not own the note, also with 200 browsers
-                 at each server; compared with one plain Zeppelin. With --own-storage, also 1,000
+                 at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory
-  import         three new servers with --own-storage import the notes of one of them, three notes
+  import         three new servers import the notes of one of them, three notes
                  with 30 MB each: duration, and edits meanwhile, compared with edits after it
   scale          53 simulated servers with 10,000 processes and 20,000 notes, without Zeppelin: load
                  of the leader, placement, events, snapshots, restart
@@ -36,7 +36,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
                  pauses (default: 60); for import, the number of notes (default: 20000)
   --tls          with metadata: compare a cluster with TLS and one without
-  --own-storage  with notes: the servers of the cluster keep the notes on their own disks
+  --shared-storage  with notes: the servers of the cluster share one directory of notes
   --json         print all measured values instead of medians
   --dir DIR      folder for the files of the servers (default: target/bench); files of earlier
                  benchmarks are deleted
@@ -54,7 +54,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 rounds=''
 form=text
 tls=false
-own=false
+shared=false
 dir=$root/target/bench
 (($#)) || {
   usage
@@ -87,14 +87,14 @@ while (($#)); do
       shift
       ;;
     --tls) tls=true ;;
-    --own-storage) own=true ;;
+    --shared-storage) shared=true ;;
     --json) form=json ;;
     *) fail "unknown option '$1': see --help" ;;
   esac
   shift
 done
 $tls && [[ $what != metadata ]] && fail "--tls can be used only with metadata"
-$own && [[ $what != notes ]] && fail "--own-storage can be used only with notes"
+$shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $dir == /* ]] || dir=$PWD/$dir
 
 java=java
@@ -112,7 +112,7 @@ if $tls; then
   "$root/dev/make-certs.sh" "$dir/certificates" localhost >&2
   option=("$dir/certificates")
 fi
-! $own || option=(--own-storage)
+! $shared || option=(--shared-storage)
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
   "$main" "$what" "$dir" "$rounds" "$form" ${option[@]+"${option[@]}"}

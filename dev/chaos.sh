@@ -31,8 +31,8 @@ servers.
   --notes N         notes that exist before the first start (default: 1)
   --large-notes N   how many of them have 30 MB (default: 0)
   --kinds K,K,...   only faults of these kinds, as named by --plan
-  --own-storage     the servers share no directory: each keeps the notes on its own disk
-                    (zeppelin.cluster.notes.storage=own); some faults also damage these notes
+  --shared-storage  the servers share one directory of notes; without it, each keeps the notes on
+                    its own disk, and some faults also damage them
   --plan            print the schedule and exit
   --proxies         use proxies even if namespaces are available
   --recovery        report runs that never end as violations too

@@ -42,8 +42,8 @@ for up:
                    the same name
   --module N:JAR   build of the module for server N, such as an older release; may be repeated
                    (default: the build of this repository)
-  --own-storage    the servers share no directory: each keeps the notes on its own disk
-                   (zeppelin.cluster.notes.storage=own)
+  --shared-storage the servers share one directory of notes (zeppelin.cluster.notes.storage=shared);
+                   without it, each keeps the notes on its own disk
   --plain          without the module and its settings
   --hosts A,B,...  server 1 listens on and announces address A, server 2 address B, and so on
                    (default: 127.0.0.1 for all)
@@ -94,8 +94,7 @@ set_options=()
 start_seconds=180
 
 # ---- The files of a cluster: DIR/cluster (options of "up"), DIR/module, DIR/interpreter,
-# DIR/notebook (shared by the servers, unless they have their own storage) and DIR/nN (all other
-# files of server N).
+# DIR/notebook (with --shared-storage or --plain) and DIR/nN (all other files of server N).
 
 server_dir() {
   printf '%s/n%d' "$dir" "$1"
@@ -337,7 +336,7 @@ write_site() {
     esac
     settings[$key]=${option#*=}
   done
-  if [[ ${settings[zeppelin.cluster.notes.storage]:-} == own &&
+  if ! $plain && [[ ${settings[zeppelin.cluster.notes.storage]:-} != shared &&
     ${settings[zeppelin.notebook.dir]} == "$dir/notebook" ]]; then
     settings[zeppelin.notebook.dir]=$here/notebook
   fi
@@ -766,7 +765,7 @@ main() {
       up:--interpreter) more_interpreters+=("$2") && shift ;;
       up:--module) modules+=("$2") && shift ;;
       up:--set) set_options+=("$2") && shift ;;
-      up:--own-storage) set_options+=(zeppelin.cluster.notes.storage=own) ;;
+      up:--shared-storage) set_options+=(zeppelin.cluster.notes.storage=shared) ;;
       up:--plain) plain=true ;;
       up:--hosts) hosts=$2 && shift ;;
       up:--names) names=$2 && shift ;;

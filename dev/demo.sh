@@ -56,7 +56,7 @@ java=java
 
 maven 'Building'
 
-up=(up --fresh --own-storage --servers 3 --dir "$dir" --port "$port")
+up=(up --fresh --servers 3 --dir "$dir" --port "$port")
 [[ -z $zeppelin ]] || up+=(--zeppelin "$zeppelin")
 $spark && up+=(--interpreter "$root/dev/spark/target/interpreter/spark")
 "$root/dev/cluster.sh" "${up[@]}"

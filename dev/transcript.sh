@@ -22,7 +22,7 @@ Exit status: 0 without differences, 1 with differences, 2 if the comparison fail
                    Maven repository)
   --self           compare the plain Zeppelin with itself; the differences are random, so the
                    comparison should ignore them
-  --own-storage    each server of the cluster keeps the notes on its own disk
+  --shared-storage the servers of the cluster share one directory of notes
   --set KEY=VALUE  setting for the servers of the second run; may be repeated
   --patience S     seconds to wait for an expected message (default: 10)
 

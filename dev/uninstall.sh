@@ -54,18 +54,24 @@ restore_env() {
 
 # Prints where the data of the cluster is, if there is any.
 say_data() {
-  local data=cluster text
+  local data=cluster text outdated
+  outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
+  outdated+=" removed ones would return without their permissions. Before you start Zeppelin, follow"
+  outdated+=" 'Back to a plain Zeppelin' in docs/operations.md"
   text=$(grep -s "' # zeppelin\.cluster\.dir\$" "$ours") || true
   if [[ $text =~ =\'(.*)\'\ # ]]; then
     data=${BASH_REMATCH[1]//"'\\''"/"'"}
   elif grep -qs 'zeppelin\.cluster\.dir' "$conf/zeppelin-site.xml"; then
-    say "The data of the cluster is kept in zeppelin.cluster.dir (see $conf/zeppelin-site.xml):" \
-      "delete it if no cluster needs it"
+    say "The data of the cluster is kept in zeppelin.cluster.dir (see $conf/zeppelin-site.xml)." \
+      "If it contains the directory notes: $outdated"
     return
   fi
   [[ $data == /* ]] || data=$home/$data
-  [[ ! -d $data ]] ||
+  if [[ -d $data/notes ]]; then
+    say "The data of the cluster is kept in $data. $outdated"
+  elif [[ -d $data ]]; then
     say "The data of the cluster is kept in $data: delete it if no cluster needs it"
+  fi
 }
 
 main() {

@@ -23,7 +23,7 @@ public final class Main {
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
    *     or {@code json}, and optionally a directory with certificates for {@code metadata}, or
-   *     {@code --own-storage} for {@code notes}
+   *     {@code --shared-storage} for {@code notes}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -45,7 +45,7 @@ public final class Main {
         new StartBench(dir, rounds, report).run();
         break;
       case "notes":
-        new NotesBench(dir, rounds, report, option.isPresent()).run();
+        new NotesBench(dir, rounds, report, option.isEmpty()).run();
         break;
       case "import":
         new ImportBench(dir, rounds, report).run();

@@ -27,7 +27,7 @@ final class Options {
   int largeNotes;
   boolean plan;
   boolean recovery;
-  boolean ownStorage;
+  boolean ownStorage = true;
 
   /** Path of the jar of an older release, which the last server runs; empty for none. */
   String older = "";
@@ -78,8 +78,8 @@ final class Options {
         case "--recovery":
           options.recovery = true;
           break;
-        case "--own-storage":
-          options.ownStorage = true;
+        case "--shared-storage":
+          options.ownStorage = false;
           break;
         default:
           throw new IllegalArgumentException("unknown option '" + option + "'");
@@ -91,7 +91,7 @@ final class Options {
     options.notes = Math.max(options.notes, options.largeNotes);
     List<Fault.Kind> possible = Fault.Kind.possible(options.ownStorage);
     if (!possible.containsAll(options.kinds)) {
-      throw new IllegalArgumentException("without --own-storage, the kinds are " + possible);
+      throw new IllegalArgumentException("with --shared-storage, the kinds are " + possible);
     }
     if (options.kinds.isEmpty()) {
       options.kinds.addAll(possible);

@@ -12,11 +12,11 @@ public class OptionsTest {
 
   @Test
   public void segmentsAreDamagedOnlyIfTheServersHaveThem() {
-    assertFalse(Options.of().kinds.contains(Fault.Kind.FLIP_SEGMENTS));
-    assertEquals(List.of(Fault.Kind.values()), Options.of("--own-storage").kinds);
+    assertFalse(Options.of("--shared-storage").kinds.contains(Fault.Kind.FLIP_SEGMENTS));
+    assertEquals(List.of(Fault.Kind.values()), Options.of().kinds);
     String[] flip = {"--kinds", "FLIP_SEGMENTS"};
-    assertThrows(IllegalArgumentException.class, () -> Options.of(flip));
-    assertEquals(
-        List.of(Fault.Kind.FLIP_SEGMENTS), Options.of(flip[0], flip[1], "--own-storage").kinds);
+    assertThrows(
+        IllegalArgumentException.class, () -> Options.of(flip[0], flip[1], "--shared-storage"));
+    assertEquals(List.of(Fault.Kind.FLIP_SEGMENTS), Options.of(flip).kinds);
   }
 }

@@ -177,7 +177,9 @@ final class TestServers {
     if (ownStorage()) {
       // The notes are on the same small disks as the metadata.
       String reserve = "zeppelin.cluster.notes.free.min.bytes=8000000";
-      command.addAll(List.of("--own-storage", "--set", reserve));
+      command.addAll(List.of("--set", reserve));
+    } else {
+      command.add("--shared-storage");
     }
     if (!zeppelin.isEmpty()) {
       command.addAll(List.of("--zeppelin", zeppelin));

@@ -55,14 +55,15 @@ final class AccessStage implements AutoCloseable {
     }
     Files.writeString(shiro, logins(names));
     Path home = dir.resolve("cluster");
-    Files.createDirectories(home.resolve("notebook"));
+    Path notebook =
+        Files.createDirectories(plain ? home.resolve("notebook") : RealCluster.notebook(home));
     List<Secret> stored = new ArrayList<>(notes);
     stored.add(homeNote);
     int servers = plain ? 1 : 3;
     for (Secret note : stored) {
-      AccessNotes.write(home.resolve("notebook"), note);
+      AccessNotes.write(notebook, note);
     }
-    AccessNotes.commit(home.resolve("notebook"), notes);
+    AccessNotes.commit(notebook, notes);
     for (int server = 1; server <= servers; server++) {
       AccessNotes.own(home.resolve("n" + server + "/conf"), stored);
     }

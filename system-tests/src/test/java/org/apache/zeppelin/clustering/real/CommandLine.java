@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
-
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +16,10 @@ final class CommandLine {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(RealCluster.FAST_START.split(" ")));
     command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--url", cluster.url(server)));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    // Changes the behaviour of Zeppelin's scripts.
-    builder.environment().remove("CI");
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(String.join(" ", command) + ":\n" + output, 0, process.waitFor());
-    return output;
+    return cluster.execute(command);
   }
 }

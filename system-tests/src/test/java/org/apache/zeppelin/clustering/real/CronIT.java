@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ public class CronIT {
   private static final int SERVERS = 3;
   private static final long PERIOD_MILLIS = 10_000;
   private static final String EVERY_PERIOD = "0/10 * * * * ?";
+  private static final String EXISTING = "2EXISTING";
 
   /** The servers are in the time zones GMT+1, GMT+2 and GMT+3. */
   private static final Map<String, String> TIME_ZONES =
@@ -48,9 +50,11 @@ public class CronIT {
     Path shiro = FOLDER.newFile("shiro.ini").toPath();
     // Without a login, Zeppelin 0.12 does not run scheduled notes.
     Logins.write(shiro);
+    Path dir = FOLDER.newFolder("cluster").toPath();
+    writeExistingNote(RealCluster.notebook(dir));
     cluster =
         RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
+            dir,
             SERVERS,
             TIME_ZONES,
             "--shiro",
@@ -63,6 +67,36 @@ public class CronIT {
       // The first call about notes starts Zeppelin's scheduler.
       ann.get(server, "/notebook");
     }
+  }
+
+  private static Path runsOfExistingNote() {
+    return FOLDER.getRoot().toPath().resolve("existing-ran");
+  }
+
+  private static void writeExistingNote(Path notebook) throws IOException {
+    Map<String, Object> paragraph =
+        Map.of("id", "p1", "text", "%sample append " + runsOfExistingNote() + " ran");
+    Map<String, Object> config =
+        Map.of("cron", EVERY_PERIOD, "cronExecutingUser", "ann", "cronExecutingRoles", "[]");
+    Files.writeString(
+        Files.createDirectories(notebook).resolve("existing_" + EXISTING + ".zpln"),
+        new Gson()
+            .toJson(
+                Map.of(
+                    "id",
+                    EXISTING,
+                    "name",
+                    "existing",
+                    "config",
+                    config,
+                    "paragraphs",
+                    List.of(paragraph))));
+  }
+
+  @Test
+  public void aNoteFromBeforeTheFirstStartKeepsItsSchedule() throws Exception {
+    cluster.await("a run", () -> Files.exists(runsOfExistingNote()), ran -> ran);
+    ann.delete(1, "/notebook/cron/" + EXISTING);
   }
 
   @AfterClass

@@ -36,6 +36,7 @@ public class FoldersIT {
         RealCluster.up(
             dir,
             SERVERS,
+            "--shared-storage",
             "--shiro",
             shiro.toString(),
             "--set",

@@ -34,6 +34,7 @@ final class GuardedServers extends SharedServers {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     Files.writeString(file, SECRET);
     return new String[] {
+      "--shared-storage",
       "--shiro",
       shiro.toString(),
       "--set",

@@ -43,7 +43,8 @@ public class MetricsIT {
         RealCluster.up(
             FOLDER.newFolder("cluster").toPath(),
             SERVERS,
-            "--own-storage",
+            "--set",
+            "zeppelin.cluster.notes.storage=own",
             "--set",
             "zeppelin.metric.enable.prometheus=true");
     cluster.awaitOnline(SERVERS);

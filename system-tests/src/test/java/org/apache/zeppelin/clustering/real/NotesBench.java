@@ -93,9 +93,8 @@ public final class NotesBench {
     if (ownStorage) {
       environment.put("ZEPPELIN_MEM", "-Xmx1g");
       all.addAll(List.of("--set", "zeppelin.websocket.max.text.message.size=100000000"));
-      if (servers > 1) {
-        all.add("--own-storage");
-      }
+    } else if (servers > 1) {
+      all.add("--shared-storage");
     }
     return RealCluster.up(dir.resolve(name), servers, environment, all.toArray(new String[0]));
   }

@@ -60,7 +60,6 @@ public class OwnStorageIT {
     String secret;
     try (RealCluster up = start()) {
       logIn(up);
-      cluster.awaitImport(SERVERS);
       awaitPaths(SERVERS, "/former");
 
       plan = cluster.note(1, "team/plan");
@@ -95,10 +94,6 @@ public class OwnStorageIT {
     backups.restore(SERVERS, "first");
     try (RealCluster up = start()) {
       logIn(up);
-      cluster.await(
-          "the end of the import",
-          () -> cluster.servers(1),
-          servers -> servers.stream().allMatch(NoteBackups::isImported));
       assertRestored(up, SERVERS, secret);
       backups.assertRefusesOtherNotes(cluster, "first");
       backups.write(cluster, "second");
@@ -125,7 +120,8 @@ public class OwnStorageIT {
     return RealCluster.up(
         dir,
         SERVERS,
-        "--own-storage",
+        "--set",
+        "zeppelin.cluster.notes.storage=auto",
         "--shiro",
         shiro.toString(),
         "--set",

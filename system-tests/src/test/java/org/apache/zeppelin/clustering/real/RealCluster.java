@@ -49,6 +49,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   static final Map<String, String> USUAL_JVMS =
       Map.of("ZEPPELIN_JAVA_OPTS", "", "ZEPPELIN_INTP_JAVA_OPTS", "");
 
+  /** The setting for servers that share the directory {@code notebook} of the cluster. */
+  public static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
+
   /** The maximum number of test JVMs that run at the same time. */
   private static final int FORKS = 4;
 
@@ -100,6 +103,11 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     return cluster;
   }
 
+  /** Zeppelin's directory of notes on server 1, for a test that works with both storages. */
+  static Path notebook(Path dir) {
+    return (SETTINGS.contains(SHARED_STORAGE) ? dir : dir.resolve("n1")).resolve("notebook");
+  }
+
   /**
    * Finds a port P for which P.., P+1000.. (Raft) and P+2000.. (service ports) are free. Test JVMs
    * that run at the same time choose from different ports.
@@ -143,8 +151,14 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     command.add(System.getProperty("cluster.script"));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--dir", dir.toString()));
+    return execute(command);
+  }
+
+  /** Runs a command that may start servers of this cluster, and returns its output. */
+  String execute(List<String> command) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.redirectErrorStream(true);
+    // Changes the behaviour of Zeppelin's scripts.
     builder.environment().remove("CI");
     for (String variable : List.of("ZEPPELIN_JAVA_OPTS", "ZEPPELIN_INTP_JAVA_OPTS")) {
       builder.environment().putIfAbsent(variable, FAST_START);
@@ -203,20 +217,31 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   }
 
   /**
-   * Waits until the notes of the former storage are imported. Servers that keep the notes on their
-   * own disks remove no note before.
+   * Waits until the cluster has this number of servers, all are online, and their notes are
+   * imported. Before that, no note can be removed.
    */
-  public void awaitImport(int servers) throws IOException, InterruptedException {
-    await(
-        "the end of the import",
-        () -> {
-          StringBuilder logs = new StringBuilder();
-          for (int server = 1; server <= servers; server++) {
-            logs.append(log(server));
-          }
-          return logs.indexOf("Import of notes completed") >= 0;
-        },
-        ended -> ended);
+  public void awaitOnline(int servers) throws IOException, InterruptedException {
+    awaitSessions(servers);
+    if (!sharesStorage()) {
+      await(
+          "the end of the import",
+          () -> servers(1),
+          all -> all.stream().allMatch(NoteBackups::isImported));
+    }
+  }
+
+  private boolean sharesStorage() throws IOException {
+    return Files.readString(dir.resolve("n1/conf/zeppelin-site.xml")).contains(">shared<");
+  }
+
+  /** A directory with the files of all saved notes. The server opens no note for this. */
+  Path storedNotes(int server) throws IOException, InterruptedException {
+    if (sharesStorage()) {
+      return dir.resolve("notebook");
+    }
+    Path backup = dir.resolve("backup-" + server);
+    post(server, "/cluster/backup", Map.of("directory", backup.toString()));
+    return backup.resolve("notebook");
   }
 
   @Override

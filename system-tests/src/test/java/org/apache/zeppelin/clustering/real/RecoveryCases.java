@@ -34,7 +34,6 @@ public class RecoveryCases {
 
   @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
 
-  private static Path dir;
   private static RealCluster cluster;
 
   private final List<Integer> killed = new ArrayList<>();
@@ -42,7 +41,6 @@ public class RecoveryCases {
   @BeforeClass
   public static void up() {
     cluster = SHARED.cluster();
-    dir = SHARED.dir();
   }
 
   @After
@@ -103,8 +101,8 @@ public class RecoveryCases {
         status(server, run[0], run[1]));
   }
 
-  private static String stored(String note) throws IOException {
-    try (Stream<Path> files = Files.walk(dir.resolve("notebook"))) {
+  private static String stored(int server, String note) throws IOException, InterruptedException {
+    try (Stream<Path> files = Files.walk(cluster.storedNotes(server))) {
       Path file =
           files
               .filter(f -> f.getFileName().toString().endsWith("_" + note + ".zpln"))
@@ -143,7 +141,7 @@ public class RecoveryCases {
     // Reads the file, because a request to a server would open the note there.
     cluster.await(
         "the result is stored",
-        () -> stored(run[0]),
+        () -> stored(not(manager), run[0]),
         text -> text.contains("line " + LINES) && text.contains("FINISHED"));
     for (int server = 1; server <= SERVERS; server++) {
       if (server != manager) {

@@ -37,6 +37,7 @@ public class SlowStorageIT {
         RealCluster.up(
             FOLDER.newFolder("cluster").toPath(),
             SERVERS,
+            "--shared-storage",
             "--set",
             "zeppelin.plugins.dir=" + plugins,
             "--set",

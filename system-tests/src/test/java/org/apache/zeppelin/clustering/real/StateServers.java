@@ -22,6 +22,7 @@ final class StateServers extends SharedServers {
 
   private StateServers() {
     super(
+        RealCluster.SHARED_STORAGE,
         "zeppelin.cluster.note.idle.ms=2000",
         "zeppelin.cluster.rpc.threads.max=" + CONNECTIONS,
         "zeppelin.cluster.placement.policy=spread",

@@ -36,6 +36,7 @@ public class TakenOverIT {
         RealCluster.up(
             dir,
             1,
+            "--shared-storage",
             "--shiro",
             shiro.toString(),
             "--set",

@@ -36,6 +36,7 @@ public class TwoStoragesIT {
         RealCluster.up(
             FOLDER.newFolder("cluster").toPath(),
             SERVERS,
+            "--shared-storage",
             "--set",
             "zeppelin.plugins.dir=" + plugins,
             "--set",

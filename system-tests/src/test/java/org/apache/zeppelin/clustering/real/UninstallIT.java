@@ -111,6 +111,14 @@ public class UninstallIT extends InstallScripts {
   }
 
   @Test
+  public void uninstallingWarnsThatTheDataOfTheClusterHasTheNotes() throws Exception {
+    Files.createDirectories(home.resolve("cluster/notes"));
+    install(module("1.0"));
+    String output = uninstall();
+    assertTrue(output, output.contains("Do not delete it, it has the notes"));
+  }
+
+  @Test
   public void anUnfinishedLastCommandInTheEnvFileIsKept() throws Exception {
     String openQuote = "export A=b\nif true; then\n  :\nfi\nexport B='\n";
     String openList = "case a in\n  b) : ;;\nesac &&";

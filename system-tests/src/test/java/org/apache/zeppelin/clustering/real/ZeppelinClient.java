@@ -162,7 +162,7 @@ class ZeppelinClient extends RestClient {
   }
 
   /** Waits until the cluster has this number of servers and all are online. */
-  public void awaitOnline(int servers) throws IOException, InterruptedException {
+  void awaitSessions(int servers) throws IOException, InterruptedException {
     await(
         servers + " servers online",
         () -> servers(1),

@@ -25,6 +25,7 @@ final class Comparison {
     for (String name : names) {
       comparison.step(name, first.step(name), second.step(name));
     }
+    comparison.differences.removeIf(Rules::isKeptHistory);
     return comparison.differences;
   }
 

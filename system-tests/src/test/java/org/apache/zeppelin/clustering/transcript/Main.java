@@ -95,9 +95,6 @@ public final class Main {
                   "login-cluster", null, Audience.ALL.size(), options.settings, login.login(true)));
     }
     List<Difference> differences = Comparison.of(plain, other);
-    if (options.settings.contains(Stage.OWN_STORAGE)) {
-      differences.removeIf(Rules::isKeptHistory);
-    }
     print(differences, name, plain, System.out);
     if (options.keep != null) {
       Files.createDirectories(options.keep);

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.apache.zeppelin.clustering.real.RealCluster;
 
 /** The command line of dev/transcript.sh, whose --help describes the options. */
 final class Options {
@@ -38,8 +39,8 @@ final class Options {
         case "--only":
           options.only.add(value(option, rest));
           break;
-        case "--own-storage":
-          options.settings.add(Stage.OWN_STORAGE);
+        case "--shared-storage":
+          options.settings.add(RealCluster.SHARED_STORAGE);
           break;
         case "--set":
           options.settings.add(value(option, rest));
@@ -54,8 +55,9 @@ final class Options {
           throw new IllegalArgumentException("unknown option '" + option + "'");
       }
     }
-    if (options.self && options.settings.contains(Stage.OWN_STORAGE)) {
-      throw new IllegalArgumentException("--own-storage needs a cluster, and --self starts none");
+    if (options.self && options.settings.contains(RealCluster.SHARED_STORAGE)) {
+      throw new IllegalArgumentException(
+          "--shared-storage needs a cluster, and --self starts none");
     }
     return options;
   }

@@ -15,9 +15,6 @@ final class Stage implements AutoCloseable {
   private static final List<String> SETTINGS =
       List.of("zeppelin.notebook.cron.enable=true", "zeppelin.jobmanager.enable=true");
 
-  /** The setting for a cluster whose servers keep the notes on their own disks. */
-  static final String OWN_STORAGE = "zeppelin.cluster.notes.storage=own";
-
   private final RealCluster cluster;
   private final int servers;
   private final String dir;
@@ -51,9 +48,6 @@ final class Stage implements AutoCloseable {
       // Servers with further options require a login.
       RealCluster asked = more.length == 0 ? cluster : Logins.somebody(cluster);
       asked.awaitOnline(servers);
-      if (settings.contains(OWN_STORAGE)) {
-        cluster.awaitImport(servers);
-      }
     } catch (IOException | InterruptedException | AssertionError e) {
       cluster.close();
       throw e;

@@ -41,9 +41,9 @@ public class TranscriptScenarioTest {
   }
 
   @Test
-  public void ownStorageIsASettingOfTheCluster() {
+  public void sharedStorageIsASettingOfTheCluster() {
     assertEquals(
-        List.of("zeppelin.cluster.notes.storage=own"), Options.of("--own-storage").settings);
+        List.of("zeppelin.cluster.notes.storage=shared"), Options.of("--shared-storage").settings);
   }
 
   @Test
@@ -54,7 +54,7 @@ public class TranscriptScenarioTest {
           {"--patience", "0"},
           {"--patience", "x"},
           {"--nonsense"},
-          {"--own-storage", "--self"}
+          {"--shared-storage", "--self"}
         }) {
       assertThrows(IllegalArgumentException.class, () -> Options.of(mistake));
     }

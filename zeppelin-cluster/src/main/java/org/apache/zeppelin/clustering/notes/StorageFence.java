@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class StorageFence {
 
   /** Zeppelin skips directories whose names begin with a dot. */
-  static final String DIRECTORY = ".zeppelin-cluster";
+  /** In each shared folder of notes. */
+  public static final String DIRECTORY = ".zeppelin-cluster";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageFence.class);
   private static final int WRITES = 3;

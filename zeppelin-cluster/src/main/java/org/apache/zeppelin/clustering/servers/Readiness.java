@@ -12,7 +12,8 @@ final class Readiness {
    * Returns the reason against it, for people; empty if this server is ready. The text names no
    * other server, because everybody can read it without a login.
    */
-  static Optional<String> obstacle(ServerLease.State session, boolean draining) {
+  static Optional<String> obstacle(
+      ServerLease.State session, boolean draining, boolean storesNotes) {
     switch (session) {
       case NONE:
         return Optional.of("This server has not joined the cluster");
@@ -21,6 +22,9 @@ final class Readiness {
       case EXPIRED:
         return Optional.of("The session of this server has ended. The server opens a new one");
       default:
+        if (!storesNotes) {
+          return Optional.of("A new cluster stores notes when all its servers are online");
+        }
         return draining ? Optional.of("This server is being drained") : Optional.empty();
     }
   }

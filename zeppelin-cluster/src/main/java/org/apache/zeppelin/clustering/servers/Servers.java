@@ -133,9 +133,11 @@ public final class Servers implements AutoCloseable {
   /**
    * Returns why load balancers should send no users to this server, for people; empty if they
    * should.
+   *
+   * @param storesNotes false until a new cluster can save notes
    */
-  public Optional<String> unready() {
-    return Readiness.obstacle(session.state(), drain.present().isPresent());
+  public Optional<String> unready(boolean storesNotes) {
+    return Readiness.obstacle(session.state(), drain.present().isPresent(), storesNotes);
   }
 
   /** Returns why there is no usable session, for people; empty if there is no problem. */

@@ -138,7 +138,7 @@ final class NoteCommitter {
         .orElseThrow(
             () ->
                 new IOException(
-                    "the storage on the disks of the servers is not ready. Start all servers of the"
-                        + " cluster with zeppelin.cluster.notes.storage=own"));
+                    "a new cluster stores notes when all its servers are online. The page"
+                        + " \"Cluster\" names the missing ones"));
   }
 }

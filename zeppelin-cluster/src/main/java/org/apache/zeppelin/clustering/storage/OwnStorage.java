@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -151,9 +152,17 @@ public final class OwnStorage implements AutoCloseable {
     return Math.max(0, settings.directory().toFile().getUsableSpace() - settings.freeMinBytes());
   }
 
-  /** Call this before notes of another storage are saved. {@link #state} then has the progress. */
-  public void imports(Collection<String> noteIds) {
+  /**
+   * Call this before notes of another storage are saved. {@link #state} then has the progress.
+   *
+   * @throws IOException if these notes are out of date
+   */
+  public void imports(Collection<String> noteIds) throws IOException {
     paths.imports(noteIds);
+    if (settings.formerDirectory().isPresent()) {
+      Entry store = metadata.local().get(Keys.NOTE_STORE).orElseThrow();
+      new ImportMarker(settings.formerDirectory().get()).mark(store.getValue().getStore().getId());
+    }
   }
 
   /** The notes whose last save has failed. */

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Replicas;
@@ -61,14 +63,26 @@ final class StorageDuties implements Runnable {
       duties();
       if (metadata.local().get(Keys.NOTE_STORE).isEmpty()) {
         problem = transfer.storageConflict();
+        problem = problem.isEmpty() ? missingMembers() : problem;
       }
     } catch (IOException | MetadataException e) {
       problem = String.valueOf(e.getMessage());
     }
     if (!problem.isEmpty() && !problem.equals(reported)) {
-      LOG.warn("Storage of notes not maintained, retrying reason={}", problem);
+      LOG.warn("Storage of notes not ready, retrying reason={}", problem);
     }
     reported = problem;
+  }
+
+  /** The first start of a cluster needs all members. Returns an empty text if none is missing. */
+  private String missingMembers() {
+    Set<String> missing = new TreeSet<>(metadata.status().members().all());
+    metadata.local().sessions().forEach(session -> missing.remove(session.getOwner()));
+    // Without its own session, this server is still starting, or has no majority.
+    return missing.isEmpty() || missing.contains(metadata.serverId())
+        ? ""
+        : "a new cluster stores notes when all its servers are online. Start "
+            + String.join(", ", missing);
   }
 
   /** Why the last run has failed; empty if it has not. */

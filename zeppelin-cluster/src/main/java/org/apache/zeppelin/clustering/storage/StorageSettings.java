@@ -16,6 +16,7 @@ public final class StorageSettings {
   private final long callMillis;
   private final int maxDiskCalls;
   private final Optional<Path> copyDirectory;
+  private final Optional<Path> formerDirectory;
 
   /**
    * @param own true if the servers keep the notes on their own disks; false if they share a storage
@@ -24,6 +25,7 @@ public final class StorageSettings {
    * @param callMillis timeout of a call to another server
    * @param maxDiskCalls calls of other servers that read, and those that write, at the same time
    * @param copyDirectory for a copy of the notes as plain files; empty for no copy
+   * @param formerDirectory has the notes to import; empty if they are in another kind of storage
    */
   public StorageSettings(
       boolean own,
@@ -31,13 +33,15 @@ public final class StorageSettings {
       long freeMinBytes,
       long callMillis,
       int maxDiskCalls,
-      Optional<Path> copyDirectory) {
+      Optional<Path> copyDirectory,
+      Optional<Path> formerDirectory) {
     this.own = own;
     this.directory = directory;
     this.freeMinBytes = freeMinBytes;
     this.callMillis = callMillis;
     this.maxDiskCalls = maxDiskCalls;
     this.copyDirectory = copyDirectory;
+    this.formerDirectory = formerDirectory;
   }
 
   public boolean own() {
@@ -62,5 +66,9 @@ public final class StorageSettings {
 
   Optional<Path> copyDirectory() {
     return copyDirectory;
+  }
+
+  Optional<Path> formerDirectory() {
+    return formerDirectory;
   }
 }

@@ -29,9 +29,12 @@ final class Health {
       // Everything else is out of date.
       return List.of(noMajority(cluster));
     }
+    List<String> silent = names(cluster, server -> !server.answers);
+    if (!silent.isEmpty() && NoteHealth.isNew(cluster.servers)) {
+      return List.of(NoteHealth.firstStart(silent));
+    }
     List<Statement> statements = new ArrayList<>(NoteHealth.of(cluster.servers));
     statements.addAll(DiskHealth.of(cluster.servers));
-    List<String> silent = names(cluster, server -> !server.answers);
     if (!silent.isEmpty()) {
       statements.add(silent(cluster, silent));
     }

@@ -41,6 +41,23 @@ final class NoteHealth {
     return statements;
   }
 
+  /** True if the servers keep the notes on their disks, and none has begun its import. */
+  static boolean isNew(List<Server> servers) {
+    List<NoteCopies> reports = new ArrayList<>();
+    servers.stream().filter(s -> s.answers).forEach(s -> s.notes.ifPresent(reports::add));
+    return !reports.isEmpty() && reports.stream().noneMatch(NoteCopies::isSetNotesToImport);
+  }
+
+  static Statement firstStart(List<String> missing) {
+    String names = Words.names(missing, "and");
+    return Statement.of(
+        Level.ERROR,
+        "Notes cannot be used yet: the new cluster waits for " + names + ".",
+        "At the first start, all servers must be online. Later, a majority is enough.",
+        "Start Zeppelin on " + names + ".",
+        "If a server will not start, remove it from the cluster.");
+  }
+
   private static Statement lost(int notes) {
     return Statement.of(
         Level.ERROR,

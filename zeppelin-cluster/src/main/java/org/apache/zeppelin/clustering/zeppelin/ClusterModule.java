@@ -71,7 +71,7 @@ public final class ClusterModule implements Cluster {
    * @throws RuntimeException with a message that says what to change
    */
   public void start() {
-    Monitoring.publishReadiness(services.servers());
+    Monitoring.publishReadiness(services);
     services.start();
   }
 

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ClusterMetrics;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ReadinessCheck;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -20,8 +19,8 @@ final class Monitoring {
   private Monitoring() {}
 
   /** Call this before Zeppelin accepts requests. */
-  static void publishReadiness(Servers servers) {
-    attempt("Readiness", () -> new ReadinessCheck(servers::unready).register());
+  static void publishReadiness(ClusterServices services) {
+    attempt("Readiness", () -> new ReadinessCheck(services::unready).register());
   }
 
   static void publishMetrics(ClusterServices services, ClusterMember member) {
@@ -43,10 +42,9 @@ final class Monitoring {
   private static void register(
       ClusterMetrics metrics, ClusterServices services, ClusterMember member) {
     Metadata metadata = services.metadata();
-    Servers servers = services.servers();
     metrics.servers(
         metadata::status,
-        () -> servers.unready().isEmpty(),
+        () -> services.unready().isEmpty(),
         () -> metadata.local().sessions().size(),
         services.commits());
     metrics.notes(

@@ -21,8 +21,8 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 
 /**
- * Replaces Zeppelin's storages of notes by the disks of the servers, if
- * zeppelin.cluster.notes.storage is "own". Any thread may call.
+ * Replaces Zeppelin's storages of notes by the disks of the servers, unless the cluster has a
+ * shared storage. Any thread may call.
  */
 @TouchesZeppelin("replace the storage of notes")
 final class OwnNotes {
@@ -105,7 +105,8 @@ final class OwnNotes {
               joined.tree().local(),
               joined.treeChanges(),
               joined.access(),
-              history);
+              history,
+              joined.cron().importedSchedules());
       DaemonThreads.start("cluster-import", imports);
     }
   }

@@ -10,8 +10,10 @@ public class ReadinessTest {
   @Test
   public void aServerIsReadyWithASessionAndWithoutADrain() {
     for (ServerLease.State session : ServerLease.State.values()) {
-      assertEquals(session == ServerLease.State.OPEN, Readiness.obstacle(session, false).isEmpty());
-      assertEquals(false, Readiness.obstacle(session, true).isEmpty());
+      assertEquals(
+          session == ServerLease.State.OPEN, Readiness.obstacle(session, false, true).isEmpty());
+      assertEquals(false, Readiness.obstacle(session, true, true).isEmpty());
+      assertEquals(false, Readiness.obstacle(session, false, false).isEmpty());
     }
   }
 }

@@ -76,7 +76,13 @@ public class OwnStorageTest {
             node.metadata,
             new Peers(node.metadata, node.clients),
             new StorageSettings(
-                true, directory(server), freeMinBytes, CALL_MILLIS, 8, Optional.empty()));
+                true,
+                directory(server),
+                freeMinBytes,
+                CALL_MILLIS,
+                8,
+                Optional.empty(),
+                Optional.empty()));
     node.serve(storage.rpc());
     return storage;
   }

@@ -67,6 +67,7 @@ public class StorageDutiesTest {
                 false,
                 Membership.of(List.of("a", "b"), List.of()),
                 List.of()));
+    when(metadata.serverId()).thenReturn("a");
     SegmentServers servers = new SegmentServers(folder.newFolder());
     StorageDuties duties = duties(metadata, servers);
     duties.run();

@@ -204,6 +204,18 @@ public class HealthTest {
   }
 
   @Test
+  public void aNewClusterNamesTheServerThatItWaitsFor() {
+    NoteCopies none = new NoteCopies(false, 0, 0, 0);
+    assertEquals(
+        "Notes cannot be used yet: the new cluster waits for host3.",
+        health(up(1).with(none), up(2).with(none), down(3)).get(0).title);
+    NoteCopies imported = new NoteCopies(true, 0, 0, 0).setNotesToImport(0);
+    assertEquals(
+        "host3 does not answer.",
+        health(up(1).with(imported), up(2).with(none), down(3)).get(0).title);
+  }
+
+  @Test
   public void completeNotesOnAllDisksAreNotMentioned() {
     NoteCopies complete = new NoteCopies(true, 0, 0, 0).setNotesToImport(0);
     assertEquals("ok", health(up(1).with(complete), up(2).with(complete)).get(0).level);

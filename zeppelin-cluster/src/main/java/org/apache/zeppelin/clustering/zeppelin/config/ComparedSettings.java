@@ -50,11 +50,6 @@ public final class ComparedSettings {
 
   /** The directory of the notes; empty if they are not in a file system of this machine. */
   public Optional<Path> notes() {
-    String storage = reader.text("zeppelin.notebook.storage", "GitNotebookRepo");
-    String directory = reader.text("zeppelin.notebook.dir", "notebook");
-    boolean files = storage.endsWith("GitNotebookRepo") || storage.endsWith("VFSNotebookRepo");
-    return files && !directory.contains(":")
-        ? Optional.of(home.resolve(directory))
-        : Optional.empty();
+    return StorageReader.notebookDirectory(reader, home);
   }
 }

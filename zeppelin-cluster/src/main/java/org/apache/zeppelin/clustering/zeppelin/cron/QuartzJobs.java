@@ -39,6 +39,11 @@ public final class QuartzJobs {
     scheduler = started;
   }
 
+  /** False if schedules are disabled, or Zeppelin has not read them yet. */
+  boolean isStarted() {
+    return scheduler != null;
+  }
+
   /**
    * Sets the schedule of a note on this server.
    *

@@ -2,11 +2,16 @@
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.cron.CronNoteClaims;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
@@ -33,6 +38,7 @@ public final class ScheduledNotes implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledNotes.class);
 
+  private final Metadata metadata;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
   private final NoteOwners owners;
@@ -49,6 +55,7 @@ public final class ScheduledNotes implements AutoCloseable {
       NotebookRepo storage,
       OpenNotes open,
       QuartzJobs jobs) {
+    this.metadata = services.metadata();
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
@@ -91,6 +98,24 @@ public final class ScheduledNotes implements AutoCloseable {
   /** Starts to follow the log. Call before this server's session is opened. */
   public void start() {
     firings.start();
+  }
+
+  /**
+   * Returns a task that schedules the notes on the disks of the servers which it has not read yet.
+   * Zeppelin reads schedules only at its start, before these notes are imported. For one thread.
+   */
+  public Runnable importedSchedules() {
+    Set<String> read = new HashSet<>();
+    return () -> {
+      if (jobs.isStarted()) {
+        for (Entry path : metadata.local().list(Keys.PATH_PREFIX)) {
+          String noteId = path.getKey().substring(Keys.PATH_PREFIX.length());
+          if (read.add(noteId)) {
+            local.scheduleStored(noteId, path.getValue().getPath().getPath());
+          }
+        }
+      }
+    };
   }
 
   /** The calls that other servers make. */

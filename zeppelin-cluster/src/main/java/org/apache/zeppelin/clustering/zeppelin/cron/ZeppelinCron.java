@@ -126,14 +126,15 @@ final class ZeppelinCron implements LocalCron {
 
   @Override
   public void scheduleAll() {
-    for (Map.Entry<String, String> each : Map.copyOf(notes.getNotesInfo()).entrySet()) {
-      try {
-        schedule(
-            each.getKey(),
-            cron(storage.get(each.getKey(), each.getValue(), AuthenticationInfo.ANONYMOUS)));
-      } catch (IOException | RuntimeException e) {
-        LOGGER.warn("Schedule of a note cannot be read note={}", each.getKey(), e);
-      }
+    Map.copyOf(notes.getNotesInfo()).forEach(this::scheduleStored);
+  }
+
+  /** Sets the schedule that the note has in the storage. */
+  void scheduleStored(String noteId, String path) {
+    try {
+      schedule(noteId, cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Schedule of a note cannot be read note={}", noteId, e);
     }
   }
 }

@@ -57,6 +57,7 @@ public final class NoteImport implements Runnable {
   private final Permissions permissions;
   private final GitHistory history;
   private final NoteCopier copier;
+  private final Runnable schedule;
 
   /** Number of notes in the cluster at the begin of the last attempt. */
   private int present;
@@ -79,6 +80,7 @@ public final class NoteImport implements Runnable {
 
   /**
    * @param history the revisions in the former storage
+   * @param schedule schedules the notes that were imported since its last call, by any server
    */
   public NoteImport(
       Metadata metadata,
@@ -87,13 +89,15 @@ public final class NoteImport implements Runnable {
       ZeppelinTree tree,
       TreeChanges changes,
       Permissions permissions,
-      GitHistory history) {
+      GitHistory history,
+      Runnable schedule) {
     this.metadata = metadata;
     this.servers = servers;
     this.storage = storage;
     this.changes = changes;
     this.permissions = permissions;
     this.history = history;
+    this.schedule = schedule;
     this.copier = new NoteCopier(metadata, storage, tree, changes, history);
   }
 
@@ -135,9 +139,13 @@ public final class NoteImport implements Runnable {
       if (isComplete(metadata)) {
         return;
       }
-      do {
+      boolean complete = false;
+      while (!complete) {
         TimeUnit.MILLISECONDS.sleep(attempt() ? WAIT_MILLIS : RETRY_MILLIS);
-      } while (!isComplete(metadata));
+        complete = isComplete(metadata);
+        // Not only at the end, which one damaged note can delay for days.
+        schedule.run();
+      }
       LOGGER.info("Import of notes completed");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -165,7 +173,8 @@ public final class NoteImport implements Runnable {
       Collection<NoteInfo> notes = storage.former().list(AuthenticationInfo.ANONYMOUS).values();
       List<String> noteIds = notes.stream().map(NoteInfo::getId).collect(Collectors.toList());
       storage.imports(noteIds);
-      if (order.isCounted(servers.id())) {
+      // A server without notes need not wait for its turn.
+      if (order.isCounted(servers.id()) || notes.isEmpty()) {
         return importMissing(notes, noteIds);
       }
       int number = notes.size() + permissions.count(noteIds);

@@ -150,7 +150,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   }
 
   /** Call this before notes of the former storage are saved. */
-  void imports(Collection<String> noteIds) {
+  void imports(Collection<String> noteIds) throws IOException {
     storage.imports(noteIds);
   }
 

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -121,6 +122,11 @@ public final class ClusterServices {
           service.serve(own.rpc());
           servers.reportNotes(own::state);
         });
+  }
+
+  /** Returns why load balancers should send no users to this server; empty if they should. */
+  public Optional<String> unready() {
+    return servers.unready(storage.isEmpty() || metadata.local().get(Keys.NOTE_STORE).isPresent());
   }
 
   private ProcessConnector connector(RpcSockets sockets) {

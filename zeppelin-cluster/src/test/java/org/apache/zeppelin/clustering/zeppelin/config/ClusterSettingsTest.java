@@ -42,8 +42,8 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(2, ClusterSettings.read(configuration).metadata().format());
-    set("zeppelin.cluster.notes.storage", "own");
     assertEquals(3, ClusterSettings.read(configuration).metadata().format());
+    set("zeppelin.cluster.notes.storage", "shared");
+    assertEquals(2, ClusterSettings.read(configuration).metadata().format());
   }
 }

@@ -9,36 +9,76 @@ import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 public class StorageReaderTest {
 
   private static final String STORAGE = "zeppelin.cluster.notes.storage";
+  private static final String ZEPPELIN = "zeppelin.notebook.storage";
+  private static final String DIRECTORY = "zeppelin.notebook.dir";
+  private static final String REPO = "org.apache.zeppelin.notebook.repo.";
 
-  private static boolean own(Map<String, String> values) {
+  @Rule public final TemporaryFolder home = new TemporaryFolder();
+
+  private boolean own(Map<String, String> values) {
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
     when(configuration.getString(anyString(), anyString(), anyString()))
         .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
     SettingReader reader = new SettingReader(configuration);
-    return StorageReader.read(reader, Path.of("/home"), ConnectionReader.limits(reader)).own();
+    return StorageReader.read(reader, home.getRoot().toPath(), ConnectionReader.limits(reader))
+        .own();
   }
 
   @Test
-  public void theServersShareAStorageByDefault() {
+  public void notesOfADirectoryMoveToTheDisksOfTheServersByDefault() {
+    assertTrue(own(Map.of()));
+    assertTrue(own(Map.of(ZEPPELIN, REPO + "GitNotebookRepo", DIRECTORY, "/var/notes")));
+    assertTrue(own(Map.of(ZEPPELIN, REPO + "VFSNotebookRepo", DIRECTORY, "file:///var/notes")));
+  }
+
+  @Test
+  public void notesOfOtherStoragesStayThereByDefault() {
+    assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo")));
+    assertFalse(own(Map.of(ZEPPELIN, REPO + "GitHubNotebookRepo")));
+    assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo," + REPO + "GitNotebookRepo")));
+    assertFalse(own(Map.of(ZEPPELIN, REPO + "VFSNotebookRepo", DIRECTORY, "sftp://host/notes")));
+  }
+
+  @Test
+  public void anExistingClusterKeepsItsSharedDirectory() throws IOException {
+    home.newFolder("notebook", ".zeppelin-cluster");
     assertFalse(own(Map.of()));
-    assertFalse(own(Map.of(STORAGE, "shared")));
     assertTrue(own(Map.of(STORAGE, "own")));
+  }
+
+  @Test
+  public void anImportedDirectoryIsNotSharedAgain() throws IOException {
+    home.newFolder("notebook", ".zeppelin-cluster");
+    home.newFile("notebook/IMPORTED-BY-ZEPPELIN-CLUSTER.txt");
+    assertTrue(own(Map.of()));
+    String message =
+        assertThrows(InvalidSettingException.class, () -> own(Map.of(STORAGE, "shared")))
+            .getMessage();
+    assertTrue(message, message.contains("out of date"));
+  }
+
+  @Test
+  public void theSettingOverridesTheDefault() {
+    assertFalse(own(Map.of(STORAGE, "shared")));
+    assertTrue(own(Map.of(STORAGE, "own", ZEPPELIN, REPO + "S3NotebookRepo")));
     assertThrows(InvalidSettingException.class, () -> own(Map.of(STORAGE, "disk")));
   }
 
   @Test
   public void callsMustHaveRoomForAPartOfANote() {
     String max = "zeppelin.cluster.rpc.call.max.bytes";
-    assertFalse(own(Map.of(max, "1048576")));
+    assertFalse(own(Map.of(STORAGE, "shared", max, "1048576")));
     assertTrue(own(Map.of(STORAGE, "own", max, "8388608")));
     String message =
         assertThrows(

@@ -109,7 +109,8 @@ public class NoteImportTest {
             return permissions;
           }
         },
-        history);
+        history,
+        () -> {});
   }
 
   private String requireSession() {
@@ -213,7 +214,7 @@ public class NoteImportTest {
   }
 
   @Test
-  public void theStorageGetsAllNotesForTheProgress() {
+  public void theStorageGetsAllNotesForTheProgress() throws IOException {
     imports.attempt();
     verify(storage).imports(List.of("n1", "n2"));
   }
@@ -247,6 +248,22 @@ public class NoteImportTest {
     notes.put("n1 (1)", new NoteInfo("n1 (1)", "/copy"));
     assertFalse(imports.attempt());
     assertEquals(List.of("/one", "/two"), paths());
+  }
+
+  @Test
+  public void notesThatAreOutOfDateAreNotImported() throws IOException {
+    doThrow(new IOException("out of date")).when(storage).imports(any());
+    assertFalse(imports.attempt());
+    assertEquals(List.of(), steps);
+  }
+
+  @Test
+  public void aServerWithoutNotesDoesNotWaitForTheOthers() throws IOException {
+    toImport(Map.of(SERVER, -1, OTHER, -1));
+    assertTrue(create(OTHER, mock(OwnNotebookRepo.class), Map.of(), 0).attempt());
+    imports.attempt();
+    imports.attempt();
+    NoteImport.requireComplete(metadata);
   }
 
   /** They are from two servers. */
