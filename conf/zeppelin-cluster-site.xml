@@ -292,15 +292,16 @@
   </property>
   <property>
     <name>zeppelin.cluster.notes.storage</name>
-    <value>shared</value>
-    <description>Where the notes are. "shared": in zeppelin.notebook.storage, which all servers must
-      reach. "own": on the disks of the servers, in the directory notes of zeppelin.cluster.dir. Must
-      be the same on all servers. "own" is experimental, see docs/operations.md.</description>
+    <value>auto</value>
+    <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
+      zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
+      "auto": "own" if Zeppelin's only storage is a directory that no cluster shares yet, otherwise
+      "shared". Must be the same on all servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
     <value>notebook-copy</value>
-    <description>Directory in which a server with zeppelin.cluster.notes.storage=own keeps a copy of
+    <description>Directory in which a server without a shared storage keeps a copy of
       all notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin without this module can
       use it as its zeppelin.notebook.dir. If empty, there is no copy.</description>
   </property>
@@ -308,7 +309,7 @@
     <name>zeppelin.cluster.notes.free.min.bytes</name>
     <value>1073741824</value>
     <description>Free disk space, in bytes, that is reserved for the metadata of the cluster. With
-      less free space, a server stores no notes. Only for zeppelin.cluster.notes.storage=own.
+      less free space, a server stores no notes. Not used with a shared storage.
     </description>
   </property>
   <property>
