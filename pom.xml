@@ -74,6 +74,8 @@
          three JVMs start real servers, a server can lose its lease briefly, and a test fails. -->
     <test.forks>3</test.forks>
     <test.server.forks>2</test.server.forks>
+    <!-- Options of the test JVMs. The C2 compiler took more processor time than it saved. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
     <test.servers>%regex[.*/Shared(Notes|Processes)IT.*]</test.servers>

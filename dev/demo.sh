@@ -56,6 +56,8 @@ java=java
 
 maven 'Building'
 
+# Without the C2 compiler, three servers on one machine start in about half the time.
+export ZEPPELIN_JAVA_OPTS=${ZEPPELIN_JAVA_OPTS--XX:TieredStopAtLevel=1}
 up=(up --fresh --servers 3 --dir "$dir" --port "$port")
 [[ -z $zeppelin ]] || up+=(--zeppelin "$zeppelin")
 $spark && up+=(--interpreter "$root/dev/spark/target/interpreter/spark")
