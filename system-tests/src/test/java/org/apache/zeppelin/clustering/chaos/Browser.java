@@ -54,6 +54,7 @@ final class Browser implements AutoCloseable {
     } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
       throw new IOException("Cannot open a websocket to " + url + ": " + e);
     }
+    api.servers().browsers().add(this);
   }
 
   /**
@@ -187,6 +188,7 @@ final class Browser implements AutoCloseable {
   public void close() {
     broken.set(true);
     socket.abort();
+    api.servers().browsers().remove(this);
   }
 
   private final class Ear implements WebSocket.Listener {

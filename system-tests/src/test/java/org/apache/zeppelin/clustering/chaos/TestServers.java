@@ -37,6 +37,7 @@ final class TestServers {
   private final String script;
   private final Path dir;
   private final Options options;
+  private final Set<Browser> browsers = ConcurrentHashMap.newKeySet();
   private final Network network;
   private final Processes processes;
 
@@ -188,6 +189,11 @@ final class TestServers {
       command.addAll(List.of("--module", count() + ":" + older));
     }
     Shell.run(environment(), "", command.toArray(new String[0]));
+  }
+
+  /** The browsers of all clients that are connected to the servers. */
+  Set<Browser> browsers() {
+    return browsers;
   }
 
   private Map<String, String> environment() {

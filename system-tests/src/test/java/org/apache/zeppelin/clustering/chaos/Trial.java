@@ -122,6 +122,8 @@ final class Trial {
    * would differ.
    */
   private void stop(Api ann, EditClients edits) throws IOException, InterruptedException {
+    // An owner keeps a note while a browser shows it.
+    servers.browsers().forEach(Browser::close);
     boolean released =
         Health.await(
             RELEASE_SECONDS,
