@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.content.NoteSegments;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -97,13 +98,16 @@ final class SegmentRepair {
   /**
    * Lets the next run check a note again. Call this when another server has stored a segment here,
    * which can be garbage already, or when a segment is damaged.
-   *
-   * @return true if the note was complete when it was last checked
    */
-  boolean recheck(String noteId) {
-    Long before = settled.put(noteId, UNKNOWN);
+  void recheck(String noteId) {
+    settled.put(noteId, UNKNOWN);
     unsettled = true;
-    return before != null && before != UNKNOWN;
+  }
+
+  /** True if all segments of the note's pointer in this view were found on the disk. */
+  boolean wasComplete(MetadataView view, String noteId) {
+    long version = EntryCommands.version(view.get(Keys.content(noteId)));
+    return settled.getOrDefault(noteId, UNKNOWN) == version && !incomplete.contains(noteId);
   }
 
   /** Checks the notes that have changed since the last call. */

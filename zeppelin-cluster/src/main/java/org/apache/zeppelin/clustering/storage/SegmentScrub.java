@@ -120,11 +120,14 @@ final class SegmentScrub implements Runnable {
     try {
       store.verify(noteId, segment, wallMillis.getAsLong());
     } catch (SegmentMissingException e) {
-      if (SegmentRepair.segments(store, metadata.get(), noteId).needs(segment.id())) {
-        repaired.add(noteId);
-        if (repair.recheck(noteId)) {
+      MetadataView view = metadata.get();
+      if (SegmentRepair.segments(store, view, noteId).needs(segment.id())) {
+        // Otherwise the segment of a new save is still on its way to this server.
+        if (repair.wasComplete(view, noteId)) {
           LOG.warn("Segment needs repair, reading it from another server: {}", e.getMessage());
         }
+        repaired.add(noteId);
+        repair.recheck(noteId);
       }
     }
   }

@@ -114,6 +114,17 @@ public class SegmentScrubTest {
     assertEquals(List.of(), servers.store().notes());
   }
 
+  /** The log would tell the administrator to check a disk that works. */
+  @Test
+  public void aNoteWhoseNewSegmentHasNotArrivedDoesNotCountAsDamaged() throws Exception {
+    add("n", text("text"));
+    assertTrue(repair.wasComplete(servers.metadata(), "n"));
+    NewSegment next = NewSegment.of("n", new SegmentId(1, 2), StoredText.NONE, text("new")).get();
+    EntryValue pointer = EntryValue.content(new ContentEntry(Pointers.to(next.ref())));
+    servers.commit(EntryCommands.set(Keys.content("n"), servers.metadata().index(), pointer));
+    assertFalse(repair.wasComplete(servers.metadata(), "n"));
+  }
+
   private static String text(byte[] bytes) {
     return new String(bytes, StandardCharsets.ISO_8859_1);
   }
