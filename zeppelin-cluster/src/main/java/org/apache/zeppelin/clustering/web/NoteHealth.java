@@ -41,11 +41,15 @@ final class NoteHealth {
     return statements;
   }
 
-  /** True if the servers keep the notes on their disks, and none has begun its import. */
+  /**
+   * True if the servers keep the notes on their disks, and none has checked its disk or begun its
+   * import.
+   */
   static boolean isNew(List<Server> servers) {
     List<NoteCopies> reports = new ArrayList<>();
     servers.stream().filter(s -> s.answers).forEach(s -> s.notes.ifPresent(reports::add));
-    return !reports.isEmpty() && reports.stream().noneMatch(NoteCopies::isSetNotesToImport);
+    return !reports.isEmpty()
+        && reports.stream().noneMatch(notes -> notes.isComplete() || notes.isSetNotesToImport());
   }
 
   static Statement firstStart(List<String> missing) {
