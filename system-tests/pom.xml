@@ -110,7 +110,6 @@
           <systemPropertyVariables>
             <cluster.jar>${project.basedir}/../zeppelin-cluster/target/zeppelin-cluster-${project.version}.jar</cluster.jar>
             <zeppelin.home>${project.basedir}/../dev/home/target/zeppelin</zeppelin.home>
-            <cluster.fork>${surefire.forkNumber}</cluster.fork>
             <!-- With the usual timeouts, servers on a busy machine elect leaders again and again. -->
             <cluster.settings>zeppelin.cluster.election.timeout.min.ms=2000,zeppelin.cluster.election.timeout.max.ms=4000,zeppelin.cluster.notes.storage=${test.storage}</cluster.settings>
             <cluster.turns>${project.build.directory}/turns.lock</cluster.turns>

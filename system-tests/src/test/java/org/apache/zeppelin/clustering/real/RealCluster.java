@@ -52,9 +52,6 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** The setting for servers that share the directory {@code notebook} of the cluster. */
   public static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
 
-  /** The maximum number of test JVMs that run at the same time. */
-  private static final int FORKS = 4;
-
   private final Path dir;
   private final Map<String, String> environment;
 
@@ -109,17 +106,17 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   }
 
   /**
-   * Finds a port P for which P.., P+1000.. (Raft) and P+2000.. (service ports) are free. Test JVMs
-   * that run at the same time choose from different ports.
+   * Finds a port P for which P.., P+1000.. (Raft) and P+2000.. (service ports) are free, and
+   * reserves the first of each, so that no other test JVM chooses them.
    */
   private static int freePorts(int servers) throws IOException {
     Random random = new Random();
-    int fork = Integer.getInteger("cluster.fork", 1) % FORKS;
     for (int attempt = 0; attempt < 1_000; attempt++) {
-      int port = 20_000 + 10 * (FORKS * random.nextInt(900 / FORKS) + fork);
+      int port = 20_000 + 10 * random.nextInt(900);
       boolean free = true;
       for (int offset = 0; free && offset < 3_000; offset += 1_000) {
-        for (int n = 0; free && n < servers; n++) {
+        free = FreePorts.reserve(port + offset);
+        for (int n = 1; free && n < servers; n++) {
           free = FreePorts.isFree(port + offset + n);
         }
       }

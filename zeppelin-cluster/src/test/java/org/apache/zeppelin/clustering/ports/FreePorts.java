@@ -47,7 +47,8 @@ public final class FreePorts {
     throw new IOException("No " + count + " free ports between " + FIRST + " and " + END);
   }
 
-  private static synchronized boolean reserve(int port) {
+  /** Returns false if the port is in use, or if any test JVM has reserved it. */
+  public static synchronized boolean reserve(int port) {
     try {
       DatagramSocket mark = new DatagramSocket(port, InetAddress.getLoopbackAddress());
       if (isFree(port)) {
