@@ -243,6 +243,8 @@ public class SecurityIT {
           RealCluster.up(
               FOLDER.newFolder("guarded").toPath(),
               SERVERS,
+              // With own storage, a new cluster would wait for the rejected server.
+              "--shared-storage",
               "--set",
               SecuritySettings.SECRET_FILE + "=" + secret(SECRET),
               "--set",
