@@ -296,7 +296,7 @@
     <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
       zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
       "auto": "own" if Zeppelin's only storage is a directory that no cluster shares yet, otherwise
-      "shared". Must be the same on all servers.</description>
+      "shared". Must have the same effect on all servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>

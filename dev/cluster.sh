@@ -585,6 +585,8 @@ prepare_dir() {
     [[ $had == "$wanted" ]] ||
       fail "$dir has a cluster with servers:port:plain $had, not $wanted: delete it with --fresh," \
         "or choose another --dir"
+    $plain || [[ ! -d $dir/notebook/.zeppelin-cluster || ${set_options[*]-} == *storage=shared* ]] ||
+      fail "$dir has a cluster with a shared storage: add --shared-storage, or delete it with --fresh"
   fi
 }
 

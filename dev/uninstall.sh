@@ -56,7 +56,7 @@ restore_env() {
 say_data() {
   local data=cluster text outdated
   outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
-  outdated+=" removed ones would return without their permissions. Before you start Zeppelin, follow"
+  outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
   outdated+=" 'Back to a plain Zeppelin' in docs/operations.md"
   text=$(grep -s "' # zeppelin\.cluster\.dir\$" "$ours") || true
   if [[ $text =~ =\'(.*)\'\ # ]]; then
@@ -124,8 +124,8 @@ main() {
   sweep
   rm -f -- "$marker"
   done=true
-  say "zeppelin-cluster is removed from $home: restart Zeppelin if it is running"
   [[ -z $data ]] || say "$data"
+  say "zeppelin-cluster is removed from $home: restart Zeppelin if it is running"
   [[ -z $foreign ]] || say "${foreign//$'\n'/ } was not installed by install.sh and is kept"
 }
 

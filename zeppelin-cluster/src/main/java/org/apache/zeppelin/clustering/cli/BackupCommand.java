@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes all notes and their permissions to a directory on the disk of one server, with"
-          + " zeppelin.cluster.notes.storage=own.",
+      "Writes all notes and their permissions to a directory on the disk of one server, unless the"
+          + " servers share a storage.",
       "This is the server at the first address of --url. Do not use the address of a load"
           + " balancer."
     })

@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class StorageFence {
 
   /** Zeppelin skips directories whose names begin with a dot. */
-  /** In each shared folder of notes. */
   public static final String DIRECTORY = ".zeppelin-cluster";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageFence.class);

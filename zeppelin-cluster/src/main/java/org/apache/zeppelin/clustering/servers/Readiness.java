@@ -23,7 +23,8 @@ final class Readiness {
         return Optional.of("The session of this server has ended. The server opens a new one");
       default:
         if (!storesNotes) {
-          return Optional.of("A new cluster stores notes when all its servers are online");
+          return Optional.of(
+              "The storage of notes is not ready. The log of this server has the reason");
         }
         return draining ? Optional.of("This server is being drained") : Optional.empty();
     }

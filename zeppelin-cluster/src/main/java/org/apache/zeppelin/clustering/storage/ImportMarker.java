@@ -56,18 +56,26 @@ public final class ImportMarker {
    * @throws IOException if another cluster has imported the directory
    */
   void mark(String storeId) throws IOException {
-    String line = "store=" + storeId + "\n";
     if (!exists()) {
-      write(EXPLANATION + line);
-    } else if (!Files.readString(file()).contains(line)) {
+      write(EXPLANATION + line(storeId));
+    } else if (isOfAnotherStore(storeId)) {
       throw new IOException(
           "The notes in "
               + directory
               + " are out of date: a cluster has imported them before, and has kept all later"
-              + " changes in its zeppelin.cluster.dir. Stop all servers, and replace their"
-              + " zeppelin.cluster.dir by the former one. If it is lost, "
+              + " changes in its zeppelin.cluster.dir. If another server has the present notes,"
+              + " move this directory away and restart this server. Otherwise stop all servers, and"
+              + " replace their zeppelin.cluster.dir by the former one. If it is lost, "
               + remedy());
     }
+  }
+
+  boolean isOfAnotherStore(String storeId) throws IOException {
+    return exists() && !Files.readString(file()).contains(line(storeId));
+  }
+
+  private static String line(String storeId) {
+    return "store=" + storeId + "\n";
   }
 
   private void write(String text) {

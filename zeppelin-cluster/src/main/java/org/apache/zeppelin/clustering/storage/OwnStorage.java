@@ -57,6 +57,9 @@ public final class OwnStorage implements AutoCloseable {
   /** Has its own thread, because a read from a failing disk can take minutes. */
   private final ScheduledExecutorService scrubTimer = DaemonThreads.scheduler("cluster-note-scrub");
 
+  /** True while the notes that this server has to import are out of date. */
+  private volatile boolean importRefused;
+
   /** Supplies the text of a note in UTF-8. */
   @FunctionalInterface
   public interface Text {
@@ -161,8 +164,16 @@ public final class OwnStorage implements AutoCloseable {
     paths.imports(noteIds);
     if (settings.formerDirectory().isPresent()) {
       Entry store = metadata.local().get(Keys.NOTE_STORE).orElseThrow();
-      new ImportMarker(settings.formerDirectory().get()).mark(store.getValue().getStore().getId());
+      ImportMarker marker = new ImportMarker(settings.formerDirectory().get());
+      String id = store.getValue().getStore().getId();
+      importRefused = marker.isOfAnotherStore(id);
+      marker.mark(id);
     }
+  }
+
+  /** False until a new cluster can save notes, and while it would be one without the old notes. */
+  public boolean isUsable() {
+    return !importRefused && metadata.local().get(Keys.NOTE_STORE).isPresent();
   }
 
   /** The notes whose last save has failed. */

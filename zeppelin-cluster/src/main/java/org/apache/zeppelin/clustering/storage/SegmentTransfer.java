@@ -120,7 +120,7 @@ final class SegmentTransfer {
     }
     return found.isEmpty()
         ? ""
-        : "This server has zeppelin.cluster.notes.storage=own, and other servers use a shared"
+        : "This server keeps the notes on its disk (zeppelin.cluster.notes.storage), and other servers use a shared"
             + " storage: "
             + String.join(", ", found)
             + ". Stop all servers before you change this setting";

@@ -48,7 +48,7 @@ public final class StorageSettings {
     return own;
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 

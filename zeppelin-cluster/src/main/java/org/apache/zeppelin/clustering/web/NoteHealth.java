@@ -93,6 +93,6 @@ final class NoteHealth {
         "Users can work with the notes that are imported. They cannot remove notes yet.",
         "If the number does not change, read the log of "
             + servers.get(0)
-            + ": it names the notes that cannot be imported.");
+            + ": it has the reason.");
   }
 }

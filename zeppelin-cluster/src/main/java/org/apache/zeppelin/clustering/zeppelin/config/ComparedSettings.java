@@ -18,7 +18,6 @@ public final class ComparedSettings {
           "zeppelin.cluster.admin.role",
           "zeppelin.cluster.interpreter.tls",
           "zeppelin.cluster.name",
-          "zeppelin.cluster.notes.storage",
           "zeppelin.cluster.rpc.call.max.bytes",
           "zeppelin.cluster.session.timeout.ms",
           "zeppelin.interpreter.output.limit",
@@ -50,6 +49,6 @@ public final class ComparedSettings {
 
   /** The directory of the notes; empty if they are not in a file system of this machine. */
   public Optional<Path> notes() {
-    return StorageReader.notebookDirectory(reader, home);
+    return StorageChoice.notebookDirectory(reader, home);
   }
 }

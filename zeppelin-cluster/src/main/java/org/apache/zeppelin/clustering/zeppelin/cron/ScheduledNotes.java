@@ -110,8 +110,9 @@ public final class ScheduledNotes implements AutoCloseable {
       if (jobs.isStarted()) {
         for (Entry path : metadata.local().list(Keys.PATH_PREFIX)) {
           String noteId = path.getKey().substring(Keys.PATH_PREFIX.length());
-          if (read.add(noteId)) {
-            local.scheduleStored(noteId, path.getValue().getPath().getPath());
+          if (!read.contains(noteId)
+              && local.scheduleStored(noteId, path.getValue().getPath().getPath())) {
+            read.add(noteId);
           }
         }
       }

@@ -129,12 +129,14 @@ final class ZeppelinCron implements LocalCron {
     Map.copyOf(notes.getNotesInfo()).forEach(this::scheduleStored);
   }
 
-  /** Sets the schedule that the note has in the storage. */
-  void scheduleStored(String noteId, String path) {
+  /** Sets the schedule that the note has in the storage. Returns false if it cannot be read. */
+  boolean scheduleStored(String noteId, String path) {
     try {
       schedule(noteId, cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
+      return true;
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Schedule of a note cannot be read note={}", noteId, e);
+      return false;
     }
   }
 }

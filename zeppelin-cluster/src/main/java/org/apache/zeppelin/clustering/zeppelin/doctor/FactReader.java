@@ -21,6 +21,7 @@ import java.util.UUID;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 
 /** Collects the {@link Facts} of this server. */
 final class FactReader {
@@ -44,11 +45,13 @@ final class FactReader {
    */
   Facts read(String zeppelin, Path shiro) throws IOException {
     Optional<Path> notes = settings.storage().own() ? Optional.empty() : compared.notes();
+    Map<String, String> values = compared.values();
+    values.put(StorageChoice.STORAGE, settings.storage().own() ? "own" : "shared");
     return new Facts(
         settings.self(),
         zeppelin,
         addresses(),
-        compared.values(),
+        values,
         names(compared.interpreters()),
         trust(),
         Files.isRegularFile(shiro) ? checksum(Files.readAllBytes(shiro)) : "",

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the notes of the storage that Zeppelin's settings name to the disks of the servers. All
- * first members of a cluster do this, in the {@link ImportOrder}. They do not change the former
+ * first members of a cluster do this, in the {@link ImportOrder}. They change no note in the former
  * storages.
  *
  * <p>Until the notes of all servers are imported, no note can be removed. So a note that has no

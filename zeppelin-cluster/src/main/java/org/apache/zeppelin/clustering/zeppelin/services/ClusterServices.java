@@ -13,7 +13,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -34,6 +33,7 @@ import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,7 +126,7 @@ public final class ClusterServices {
 
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
-    return servers.unready(storage.isEmpty() || metadata.local().get(Keys.NOTE_STORE).isPresent());
+    return servers.unready(storage.map(OwnStorage::isUsable).orElse(true));
   }
 
   private ProcessConnector connector(RpcSockets sockets) {
@@ -167,6 +167,7 @@ public final class ClusterServices {
     }
     metadata.watch(timeline);
     metadataServer.start(leader);
+    StorageChoice.record(settings.storage());
     metadata.watch(new LostServers(clients, this::lost));
     leader.start(metadata);
     try {

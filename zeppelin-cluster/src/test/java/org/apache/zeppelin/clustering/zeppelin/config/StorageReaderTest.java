@@ -12,6 +12,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Rule;
 import org.junit.Test;
@@ -27,12 +28,15 @@ public class StorageReaderTest {
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
   private boolean own(Map<String, String> values) {
+    return read(values).own();
+  }
+
+  private StorageSettings read(Map<String, String> values) {
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
     when(configuration.getString(anyString(), anyString(), anyString()))
         .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
     SettingReader reader = new SettingReader(configuration);
-    return StorageReader.read(reader, home.getRoot().toPath(), ConnectionReader.limits(reader))
-        .own();
+    return StorageReader.read(reader, home.getRoot().toPath(), ConnectionReader.limits(reader));
   }
 
   @Test
@@ -55,6 +59,15 @@ public class StorageReaderTest {
     home.newFolder("notebook", ".zeppelin-cluster");
     assertFalse(own(Map.of()));
     assertTrue(own(Map.of(STORAGE, "own")));
+  }
+
+  @Test
+  public void aSharedDirectoryThatIsNotMountedStaysShared() throws IOException {
+    home.newFolder("cluster");
+    StorageChoice.record(read(Map.of(STORAGE, "shared")));
+    assertFalse(own(Map.of()));
+    StorageChoice.record(read(Map.of(STORAGE, "own")));
+    assertTrue(own(Map.of()));
   }
 
   @Test
