@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -98,11 +99,14 @@ final class NoteRevisions {
   /**
    * Returns the text of a revision.
    *
+   * @param revision its id, or HEAD for the newest one, as with Git
    * @throws IOException if there is no such revision
    */
   byte[] read(String noteId, String revision) throws IOException {
-    for (StoredRevision each : list(noteId)) {
-      if (each.getId().equals(revision)) {
+    List<StoredRevision> newestFirst = new ArrayList<>(list(noteId));
+    Collections.reverse(newestFirst);
+    for (StoredRevision each : newestFirst) {
+      if (each.getId().equals(revision) || revision.equals("HEAD")) {
         return texts.read(noteId, Pointers.target(each.getNote())).bytes();
       }
     }

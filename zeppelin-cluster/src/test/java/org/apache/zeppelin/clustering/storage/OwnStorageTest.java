@@ -337,6 +337,8 @@ public class OwnStorageTest {
               .collect(Collectors.toList()));
       assertEquals(
           "first", new String(storages.get(server).read(NOTE, first), StandardCharsets.UTF_8));
+      assertEquals(
+          "third", new String(storages.get(server).read(NOTE, "HEAD"), StandardCharsets.UTF_8));
       assertEquals("fourth", read(server));
     }
   }
