@@ -48,7 +48,13 @@ public class ConsoleIT {
     Path shiro = FOLDER.newFile("shiro.ini").toPath();
     Logins.write(shiro);
     cluster =
-        RealCluster.up(FOLDER.newFolder("cluster").toPath(), SERVERS, "--shiro", shiro.toString());
+        RealCluster.up(
+            FOLDER.newFolder("cluster").toPath(),
+            SERVERS,
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.cluster.placement.max=1");
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
     ann.awaitOnline(SERVERS);
   }
@@ -110,6 +116,33 @@ public class ConsoleIT {
       assertEquals("RUNNING", next.get("state").getAsString());
       assertNotEquals(process.get("pid"), next.get("pid"));
     }
+  }
+
+  @Test
+  public void aStartThatWaitsNamesTheLimitAndOffersAProcessToStop() throws Exception {
+    ann.changeOption(SERVERS, "md", option -> option.addProperty("perNote", "isolated"));
+    try (Chromium browser = page(1, "ann", "spring")) {
+      for (int used = ann.processes(1).size(); used < SERVERS; used++) {
+        ann.run(1, "%md first").success();
+      }
+      String note = ann.note(1, "late", "%md late");
+      String paragraph = ann.paragraphIds(1, note).get(0);
+      ann.start(1, note, paragraph);
+      awaitText(browser, "runs 1 of 1 processes (zeppelin.cluster.placement.max)");
+      press(browser, "Stop this process");
+      awaitText(browser, "Cancel");
+      press(browser, "Stop ");
+      cluster.await(
+          "the end of the run",
+          () -> ann.paragraphOf(1, note, paragraph).get("status").getAsString(),
+          "FINISHED"::equals);
+    } finally {
+      ann.put(1, "/interpreter/setting/restart/md", null);
+    }
+    cluster.await(
+        "the end of the processes",
+        () -> ann.processes(1),
+        all -> all.stream().noneMatch(p -> p.get("setting").getAsString().equals("md")));
   }
 
   /** The id of a process can contain the name of a user, and this name a slash. */

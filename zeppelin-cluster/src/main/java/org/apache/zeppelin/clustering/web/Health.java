@@ -30,7 +30,7 @@ final class Health {
       return List.of(noMajority(cluster));
     }
     List<String> silent = names(cluster, server -> !server.answers);
-    if (!silent.isEmpty() && NoteHealth.isNew(cluster.servers)) {
+    if (NoteHealth.isNew(cluster.servers)) {
       return List.of(NoteHealth.firstStart(silent));
     }
     List<Statement> statements = new ArrayList<>(NoteHealth.of(cluster.servers));

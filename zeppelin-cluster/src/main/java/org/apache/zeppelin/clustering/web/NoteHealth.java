@@ -53,13 +53,20 @@ final class NoteHealth {
   }
 
   static Statement firstStart(List<String> missing) {
+    if (missing.isEmpty()) {
+      return Statement.of(
+          Level.WARNING,
+          "Notes cannot be used yet: the new cluster prepares their import.",
+          "The list of notes is empty for some seconds.",
+          "If this takes more than a minute, read the logs of the servers.");
+    }
     String names = Words.names(missing, "and");
     return Statement.of(
         Level.ERROR,
         "Notes cannot be used yet: the new cluster waits for " + names + ".",
         "At the first start, all servers must be online. Later, a majority is enough.",
         "Start Zeppelin on " + names + ".",
-        "If a server will not start, remove it from the cluster.");
+        "If a server does not join, run 'zeppelin-cluster doctor' on its machine.");
   }
 
   private static Statement lost(int notes) {

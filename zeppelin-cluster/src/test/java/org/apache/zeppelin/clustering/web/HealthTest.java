@@ -209,6 +209,7 @@ public class HealthTest {
     assertEquals(
         "Notes cannot be used yet: the new cluster waits for host3.",
         health(up(1).with(none), up(2).with(none), down(3)).get(0).title);
+    assertEquals("warning", health(up(1).with(none), up(2).with(none)).get(0).level);
     NoteCopies imported = new NoteCopies(true, 0, 0, 0).setNotesToImport(0);
     assertEquals(
         "host3 does not answer.",
@@ -242,12 +243,12 @@ public class HealthTest {
     String effect =
         "Users do not notice this. Wait until host2 has all notes before you stop another server.";
     assertStatement(
-        health(up(1), up(2).with(new NoteCopies(false, 5, 0, 0)), up(3)).get(0),
+        health(up(1), up(2).with(new NoteCopies(false, 5, 0, 0).setNotesToImport(0)), up(3)).get(0),
         "info",
         "host2 copies missing parts of 5 notes.",
         effect);
     assertStatement(
-        health(up(1), up(2).with(new NoteCopies(false, 0, 0, 0)), up(3)).get(0),
+        health(up(1), up(2).with(new NoteCopies(false, 0, 0, 0).setNotesToImport(0)), up(3)).get(0),
         "info",
         "host2 compares its notes with those of the other servers.",
         effect);

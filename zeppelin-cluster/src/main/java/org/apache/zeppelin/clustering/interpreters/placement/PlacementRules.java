@@ -36,7 +36,11 @@ final class PlacementRules {
     }
     int most = most(server);
     if (most > 0 && server.processes() >= most) {
-      String what = "runs " + server.processes() + " of " + most + " processes";
+      String setting =
+          server.maxProcesses() > 0
+              ? "zeppelin.cluster.processes.max"
+              : "zeppelin.cluster.placement.max";
+      String what = "runs " + server.processes() + " of " + most + " processes (" + setting + ")";
       return obstacle(Obstacle.Kind.SERVER_LIMIT, server, what);
     }
     double cpu = server.cpuWithPending(settings.pendingCpuThousandths());

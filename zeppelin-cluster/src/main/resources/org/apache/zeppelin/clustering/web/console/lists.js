@@ -4,7 +4,7 @@ import {h} from './dom.js';
 import {events} from './events.js';
 import {icon} from './icons.js';
 import {notes} from './notes.js';
-import {processes} from './processes.js';
+import {processes, withoutWaiting} from './processes.js';
 
 const FIRST = 50;
 const MORE = 25;
@@ -39,7 +39,7 @@ export function lists(changed) {
     const {status} = view;
     const waiting = (status.waiting || []).length;
     const labels = {
-      processes: [h('span', {class: 'wide-only'}, 'Interpreter '), 'processes ', h('b', null, status.processes.length),
+      processes: [h('span', {class: 'wide-only'}, 'Interpreter '), 'processes ', h('b', null, withoutWaiting(status).length),
         waiting > 0 && [icon('wait', 'warning'), h('span', {class: 'sr'}, `, waiting starts: ${waiting}`)]],
       notes: ['Open notes ', h('b', null, status.notes.length)],
       ...status.events && {events: 'Events'}

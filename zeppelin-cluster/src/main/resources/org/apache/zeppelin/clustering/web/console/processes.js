@@ -47,7 +47,7 @@ function use(process) {
   if (process.state !== 'RUNNING') {
     return process.state === 'STARTING' ? 'Starting' : 'Stopping';
   }
-  return process.runs > 0 ? [icon('run'), 'Running'] : ago(process.lastUse) || 'Never';
+  return process.runs > 0 ? [icon('run'), 'Running'] : ago(process.lastUse) || 'Not known';
 }
 
 function detail(process, {names, ask, mayAct}) {
@@ -93,23 +93,29 @@ const idlest = all => all
   .sort((a, b) => Date.parse(a.lastUse) - Date.parse(b.lastUse))[0];
 
 /** A start that waits names what prevents it on each server, what would help, and when it fails. */
-function waitingRow(start, {names, status}) {
+function waitingRow(start, {names, status, ask, mayAct}) {
   const idle = idlest(status.processes);
+  const claim = status.processes.find(process => process.interpreterGroupId === start.interpreterGroupId);
   const obstacles = start.obstacles.map(({server, reason}) => h('li', null, `${names(server) || 'A server'} ${reason}`));
   return row(`waiting ${start.interpreterGroupId}`, 'wait',
     head(h('div', {class: 'who'}, icon('wait', 'warning'), h('div', null,
       h('b', null, start.setting), ` for ${scope(start)}`, h('br'),
+      claim && [h('small', null, usedBy(claim, status.notes)), h('br')],
       h('small', null, 'Waiting for ', since(start.since))))),
     h('td', {role: 'cell', colspan: COLUMNS.length - 1},
       'No server has room.', h('ul', null, obstacles),
-      'Stop a process to make room',
-      idle && [`, such as ${idle.setting} for ${scope(idle)}, last used `, ago(idle.lastUse)],
-      `. Otherwise the start fails in ${duration(untilThen(start.until))}.`));
+      `Stop a process to make room. Otherwise the start fails in ${duration(untilThen(start.until))}.`,
+      idle && [h('br'), `Idle for the longest time: ${idle.setting} (`, usedBy(idle, status.notes), '), last used ',
+        ago(idle.lastUse), '. ', mayAct && action('Stop this process', () => ask.stop(idle))]));
 }
+
+/** A start that waits has its own row. */
+export const withoutWaiting = status => status.processes.filter(process =>
+  !(status.waiting || []).some(start => start.interpreterGroupId === process.interpreterGroupId));
 
 export function processes(view) {
   const {status, names, matches, limit} = view;
-  const sorted = [...status.processes].sort((a, b) =>
+  const sorted = withoutWaiting(status).sort((a, b) =>
     (a.server || '').localeCompare(b.server || '', 'en', {numeric: true}) || a.interpreterGroupId.localeCompare(b.interpreterGroupId));
   const rows = sorted.map(process => processRow(process, view)).filter(([first]) => matches(first));
   return [

@@ -16,7 +16,7 @@ export const addressOf = server => `${location.protocol}//${server.host}:${serve
 
 const title = process => {
   const who = scope(process);
-  return who === 'all users' ? process.setting : `${process.setting} of ${who}`;
+  return who === 'all users' ? process.setting : `${process.setting} for ${who}`;
 };
 
 function losses(process, notes) {

@@ -293,12 +293,12 @@ public class PlacementTest {
         decide(settings, ANY, full),
         PlacementDecision.Kind.WAIT,
         "Interpreter spark waits for a server: all servers have reached their limits:"
-            + " a:1 runs 2 of 2 processes.");
+            + " a:1 runs 2 of 2 processes (zeppelin.cluster.placement.max).");
     assertSaid(
         decide(settings, ANY, full, server("b:1", 99, 0)),
         PlacementDecision.Kind.WAIT,
         "Interpreter spark waits for a server: no server can start it now:"
-            + " a:1 runs 2 of 2 processes, b:1 cpu 99% > 90%.");
+            + " a:1 runs 2 of 2 processes (zeppelin.cluster.placement.max), b:1 cpu 99% > 90%.");
   }
 
   @Test
