@@ -102,7 +102,12 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /** Zeppelin's directory of notes on server 1, for a test that works with both storages. */
   static Path notebook(Path dir) {
-    return (SETTINGS.contains(SHARED_STORAGE) ? dir : dir.resolve("n1")).resolve("notebook");
+    return (hasOwnStorageByDefault() ? dir.resolve("n1") : dir).resolve("notebook");
+  }
+
+  /** False with {@code -Dtest.storage=shared}. */
+  public static boolean hasOwnStorageByDefault() {
+    return !SETTINGS.contains(SHARED_STORAGE);
   }
 
   /**

@@ -25,7 +25,6 @@ final class Comparison {
     for (String name : names) {
       comparison.step(name, first.step(name), second.step(name));
     }
-    comparison.differences.removeIf(Rules::isKeptHistory);
     return comparison.differences;
   }
 

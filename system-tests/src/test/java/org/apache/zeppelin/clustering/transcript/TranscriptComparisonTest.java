@@ -142,7 +142,9 @@ public class TranscriptComparisonTest {
       record.getAsJsonObject("heard").getAsJsonArray("one").add(message);
       (message == plain ? left : right).add(step, record);
     }
-    return Comparison.of(left, right).isEmpty();
+    List<Difference> differences = Comparison.of(left, right);
+    assertEquals(1, differences.size());
+    return Rules.isKeptHistory(differences.get(0));
   }
 
   @Test

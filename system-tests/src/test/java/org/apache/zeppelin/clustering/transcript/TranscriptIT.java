@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.real.RealCluster;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -47,7 +48,7 @@ public class TranscriptIT {
    */
   private static List<Difference> differences(Transcript plain, Transcript cluster)
       throws Exception {
-    List<Difference> differences = Comparison.of(plain, cluster);
+    List<Difference> differences = unintended(plain, cluster);
     if (differences.isEmpty()) {
       return differences;
     }
@@ -57,7 +58,15 @@ public class TranscriptIT {
     try (Rehearsal rehearsal = rehearsal("again", PATIENCE, groups)) {
       plain.addAll(rehearsal.plain("again", cluster, List.of()));
     }
-    return Comparison.of(plain, cluster);
+    return unintended(plain, cluster);
+  }
+
+  private static List<Difference> unintended(Transcript plain, Transcript cluster) {
+    List<Difference> differences = Comparison.of(plain, cluster);
+    if (RealCluster.hasOwnStorageByDefault()) {
+      differences.removeIf(Rules::isKeptHistory);
+    }
+    return differences;
   }
 
   @Test
