@@ -228,11 +228,7 @@ public class DistantProcessIT {
     option.addProperty("isExistingProcess", true);
     option.addProperty("host", "127.0.0.1");
     option.addProperty("port", port);
-    JsonObject label = new JsonObject();
-    label.addProperty("name", "zeppelin.cluster.placement.labels");
-    label.addProperty("value", "second");
-    label.addProperty("type", "string");
-    setting.getAsJsonObject("properties").add("zeppelin.cluster.placement.labels", label);
+    ZeppelinClient.setProperty(setting, "zeppelin.cluster.placement.labels", "second");
   }
 
   private static Process startByHand(int port) throws Exception {

@@ -131,14 +131,7 @@ public class DistantStartIT {
         1,
         SETTING,
         setting ->
-            properties.forEach(
-                (name, value) -> {
-                  JsonObject property = new JsonObject();
-                  property.addProperty("name", name);
-                  property.addProperty("value", value);
-                  property.addProperty("type", "string");
-                  setting.getAsJsonObject("properties").add(name, property);
-                }));
+            properties.forEach((name, value) -> ZeppelinClient.setProperty(setting, name, value)));
   }
 
   private static void assertUnreachable(Outcome outcome) {

@@ -54,11 +54,7 @@ public class ImpersonationCases {
     option.addProperty("perUser", "isolated");
     option.addProperty("perNote", "isolated");
     option.addProperty("isUserImpersonate", true);
-    JsonObject command = new JsonObject();
-    command.addProperty("name", "ZEPPELIN_IMPERSONATE_CMD");
-    command.addProperty("value", COMMAND);
-    command.addProperty("type", "string");
-    setting.getAsJsonObject("properties").add("ZEPPELIN_IMPERSONATE_CMD", command);
+    ZeppelinClient.setProperty(setting, "ZEPPELIN_IMPERSONATE_CMD", COMMAND);
     user.put(server, "/interpreter/setting/" + SETTING, setting);
   }
 }

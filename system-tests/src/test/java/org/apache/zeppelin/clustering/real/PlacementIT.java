@@ -63,11 +63,7 @@ public class PlacementIT {
   @Test
   public void errorNamesALabelThatNoServerHas() throws Exception {
     JsonObject setting = cluster.get(1, "/interpreter/setting/sample").getAsJsonObject();
-    JsonObject property = new JsonObject();
-    property.addProperty("name", "zeppelin.cluster.placement.labels");
-    property.addProperty("value", "gpu");
-    property.addProperty("type", "string");
-    setting.getAsJsonObject("properties").add("zeppelin.cluster.placement.labels", property);
+    ZeppelinClient.setProperty(setting, "zeppelin.cluster.placement.labels", "gpu");
     cluster.put(1, "/interpreter/setting/sample", setting);
     RealCluster.Outcome outcome = cluster.run(1, "%sample pid");
     assertEquals("ERROR", outcome.code);

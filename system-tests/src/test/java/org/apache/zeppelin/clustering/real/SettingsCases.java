@@ -59,14 +59,6 @@ public class SettingsCases {
     }
   }
 
-  private static void property(JsonObject setting, String name, String value) {
-    JsonObject property = new JsonObject();
-    property.addProperty("name", name);
-    property.addProperty("value", value);
-    property.addProperty("type", "string");
-    setting.getAsJsonObject("properties").add(name, property);
-  }
-
   private static String propertyOf(JsonObject setting, String name) {
     JsonElement property = setting.getAsJsonObject("properties").get(name);
     return property == null ? "" : property.getAsJsonObject().get("value").getAsString();
@@ -99,7 +91,8 @@ public class SettingsCases {
 
     assertEquals("none", cluster.run(1, SHOW).success());
 
-    cluster.changeSetting(3, "made", setting -> property(setting, "colour", "green"));
+    cluster.changeSetting(
+        3, "made", setting -> ZeppelinClient.setProperty(setting, "colour", "green"));
     for (int server = 1; server <= SERVERS; server++) {
       await(server, "made", setting -> propertyOf(setting, "colour").equals("green"));
       assertEquals("green", cluster.run(server, SHOW).success());
@@ -152,7 +145,9 @@ public class SettingsCases {
               for (int round = 1; round <= 5; round++) {
                 String value = "round " + round;
                 cluster.changeSetting(
-                    asked, names.get(asked - 1), setting -> property(setting, "round", value));
+                    asked,
+                    names.get(asked - 1),
+                    setting -> ZeppelinClient.setProperty(setting, "round", value));
               }
               return null;
             });
@@ -178,7 +173,8 @@ public class SettingsCases {
     make(3, "stays");
     make(3, "goes");
     cluster.script("kill", "3");
-    cluster.changeSetting(1, "stays", setting -> property(setting, "while", "down"));
+    cluster.changeSetting(
+        1, "stays", setting -> ZeppelinClient.setProperty(setting, "while", "down"));
     cluster.delete(2, "/interpreter/setting/goes");
     cluster.script("start", "3");
     cluster.awaitOnline(SERVERS);

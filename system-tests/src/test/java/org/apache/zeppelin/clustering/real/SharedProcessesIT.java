@@ -13,6 +13,7 @@ import org.junit.runners.Suite.SuiteClasses;
   ConfCases.class,
   ExistingProcessCases.class,
   PlacementCases.class,
+  StartingProcessCases.class,
   StoppedProcessCases.class,
   ThreeServersCases.class,
 })

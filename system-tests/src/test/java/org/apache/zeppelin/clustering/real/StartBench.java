@@ -71,11 +71,7 @@ public final class StartBench {
   }
 
   static void elsewhere(JsonObject setting) {
-    JsonObject property = new JsonObject();
-    property.addProperty("name", LABELS);
-    property.addProperty("value", "there");
-    property.addProperty("type", "string");
-    setting.getAsJsonObject("properties").add(LABELS, property);
+    ZeppelinClient.setProperty(setting, LABELS, "there");
   }
 
   private static double first(RealCluster cluster, ServedNote note, Watcher user)

@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,15 @@ class ZeppelinClient extends RestClient {
     put(server, "/interpreter/setting/" + setting, body);
   }
 
+  /** Sets a property in the JSON of an interpreter setting. */
+  static void setProperty(JsonObject setting, String name, String value) {
+    JsonObject property = new JsonObject();
+    property.addProperty("name", name);
+    property.addProperty("value", value);
+    property.addProperty("type", "string");
+    setting.getAsJsonObject("properties").add(name, property);
+  }
+
   /** Changes the options of a setting on server 1 and waits until all servers have them. */
   void changeOption(int servers, String setting, Consumer<JsonObject> change)
       throws IOException, InterruptedException {
@@ -169,6 +179,18 @@ class ZeppelinClient extends RestClient {
         members ->
             members.size() == servers
                 && members.stream().allMatch(s -> s.get("state").getAsString().equals("ONLINE")));
+  }
+
+  /** Waits until the readiness check of the server answers with this status and text. */
+  void awaitReadiness(int server, int status, String text)
+      throws IOException, InterruptedException {
+    await(
+        "readiness " + status + " of server " + server,
+        () -> {
+          HttpResponse<String> answer = health(server, "readiness");
+          return answer.statusCode() + " " + answer.body();
+        },
+        answer -> answer.startsWith(status + " ") && answer.contains(text));
   }
 
   /**

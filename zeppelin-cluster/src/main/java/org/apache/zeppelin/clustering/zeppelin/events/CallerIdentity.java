@@ -47,9 +47,6 @@ final class CallerIdentity {
      * @param impersonates true when this server may not be an ancestor of the process, as with ssh
      */
     boolean launchedHere(long pid, boolean impersonates);
-
-    /** True when the launcher of the group starts the process on this machine. */
-    boolean launchesHere(String interpreterGroupId);
   }
 
   private enum Evidence {
@@ -128,7 +125,7 @@ final class CallerIdentity {
     }
 
     private Evidence evidence(Launch launch) {
-      if (!surroundings.launchesHere(launch.interpreterGroupId())) {
+      if (!launch.isOnThisHost()) {
         return Evidence.POSSIBLE;
       }
       if (!here || !visible) {

@@ -181,6 +181,12 @@ public final class EventGateway {
   /** Handles an accepted call, or returns null to leave it to Zeppelin. */
   private Object[] handle(String method, Object[] arguments, Optional<EventAddress> address)
       throws TException {
+    if (method.equals(REGISTER)) {
+      // Zeppelin would drop the registration if it has removed the group during the launch.
+      RegisterInfo process = (RegisterInfo) arguments[0];
+      guard.launchOf(process).ifPresent(l -> l.register(process.getHost(), process.getPort()));
+      return new Object[] {null};
+    }
     if (method.equals(WEB_URL)) {
       webUrl((WebUrlInfo) arguments[0], method, arguments);
     }

@@ -15,8 +15,8 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.LauncherPlace;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches.Launch;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -35,7 +35,6 @@ public final class EventGuard {
 
   private final EventConnections connections;
   private final Launches launches;
-  private final Machine machine;
   private final CallerIdentity identity;
   private final EventRules rules;
   private final RefusalLog refusals;
@@ -57,7 +56,7 @@ public final class EventGuard {
       LongSupplier nanoTicker) {
     this.connections = connections;
     this.launches = launches;
-    this.machine = new Machine(processIdentity, settings);
+    Machine machine = new Machine(processIdentity, settings);
     this.identity = new CallerIdentity(new LocalSockets(), launches, processes, machine);
     this.rules = new EventRules(new Knowledge(launches, runs, mayRun, users));
     this.refusals = new RefusalLog(nanoTicker);
@@ -88,10 +87,15 @@ public final class EventGuard {
   Verdict judgePassedOn(
       EventCaller caller, String method, Object[] arguments, Optional<EventAddress> address) {
     if (arguments[0] instanceof RegisterInfo
-        && machine.launchesHere(((RegisterInfo) arguments[0]).getInterpreterGroupId())) {
+        && launchOf((RegisterInfo) arguments[0]).map(Launch::isOnThisHost).orElse(true)) {
       return new Verdict(caller, Optional.of("the group's process starts on this machine"));
     }
     return judge(caller, method, arguments, address);
+  }
+
+  /** The launch that a registration names; empty if none is in progress. */
+  Optional<Launch> launchOf(RegisterInfo registration) {
+    return launches.of(registration.getInterpreterGroupId());
   }
 
   /** Checks whether an identified caller may make the call. */
@@ -159,11 +163,6 @@ public final class EventGuard {
     public boolean launchedHere(long pid, boolean impersonates) {
       return identity.launchedHere(pid, impersonates);
     }
-
-    @Override
-    public boolean launchesHere(String interpreterGroupId) {
-      return LauncherPlace.isThisHost(settings.getInterpreterGroupById(interpreterGroupId));
-    }
   }
 
   /** This server's data about launches, runs and permissions. */
@@ -186,7 +185,7 @@ public final class EventGuard {
 
     @Override
     public boolean launching(String interpreterGroupId) {
-      return launches.underWay(interpreterGroupId);
+      return launches.of(interpreterGroupId).isPresent();
     }
 
     @Override

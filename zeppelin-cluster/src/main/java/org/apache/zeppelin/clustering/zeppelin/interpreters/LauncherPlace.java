@@ -9,7 +9,7 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
 /** Tells whether Zeppelin launches an interpreter process on this machine. */
 @TouchesZeppelin("know whether a launcher starts a process on this machine")
-public final class LauncherPlace {
+final class LauncherPlace {
 
   private static final String SPARK_ON_YARN = "ZEPPELIN_SPARK_YARN_CLUSTER";
   private static final String SPARK_OPTIONS = "ZEPPELIN_SPARK_CONF";
@@ -19,14 +19,14 @@ public final class LauncherPlace {
   private LauncherPlace() {}
 
   /** False for containers, and for Spark and Flink drivers that a cluster manager starts. */
-  public static boolean isThisHost(ManagedInterpreterGroup group) {
-    RemoteInterpreterProcess process = group == null ? null : group.getRemoteInterpreterProcess();
+  static boolean isThisHost(ManagedInterpreterGroup group) {
+    RemoteInterpreterProcess process = group.getRemoteInterpreterProcess();
     return process == null
         || (process instanceof ExecRemoteInterpreterProcess
             && isThisHost(((ExecRemoteInterpreterProcess) process).getEnv()));
   }
 
-  public static boolean isThisHost(Map<String, String> environment) {
+  static boolean isThisHost(Map<String, String> environment) {
     return !Boolean.parseBoolean(environment.get(SPARK_ON_YARN))
         && !environment.getOrDefault(SPARK_OPTIONS, "").contains(SPARK_ELSEWHERE)
         && !environment.containsKey(FLINK_APPLICATION);

@@ -8,29 +8,52 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists the interpreter processes that this server is launching, at most one per group. Only these
  * processes may register. Thread-safe.
+ *
+ * <p>A launch keeps its group. Zeppelin finds groups by their id, and removes a group at each
+ * restart or change of its interpreter, also during a launch.
  */
+@TouchesZeppelin("pass the address of a new process to its launcher")
 public final class Launches {
 
   /** One launch, from before the process starts until it is initialised or has failed. */
   public static final class Launch {
-    private final String interpreterGroupId;
+    private final ManagedInterpreterGroup group;
     private final Set<Long> olderPids;
     private final boolean impersonates;
     private volatile long pid;
 
-    private Launch(String interpreterGroupId, Set<Long> olderPids, boolean impersonates) {
-      this.interpreterGroupId = interpreterGroupId;
+    private Launch(ManagedInterpreterGroup group, Set<Long> olderPids, boolean impersonates) {
+      this.group = group;
       this.olderPids = Set.copyOf(olderPids);
       this.impersonates = impersonates;
     }
 
     public String interpreterGroupId() {
-      return interpreterGroupId;
+      return group.getId();
+    }
+
+    /** False for containers, and for Spark and Flink drivers that a cluster manager starts. */
+    public boolean isOnThisHost() {
+      return LauncherPlace.isThisHost(group);
+    }
+
+    /** Passes the address of the process to Zeppelin's launcher, which waits for it. */
+    public void register(String host, int port) {
+      RemoteInterpreterProcess process = group.getRemoteInterpreterProcess();
+      if (process != null) {
+        LOGGER.info("Process registered group={} host={} port={}", group.getId(), host, port);
+        process.processStarted(port, host);
+      }
     }
 
     /** Pids of earlier processes of the group, which may still be ending. */
@@ -56,14 +79,15 @@ public final class Launches {
     }
   }
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(Launches.class);
   private static final int REMEMBERED_ADDRESSES = 10_000;
 
   private final Map<String, Launch> byGroup = new ConcurrentHashMap<>();
   private final Map<String, InetAddress> addressByGroup = BoundedMap.fifo(REMEMBERED_ADDRESSES);
 
-  public Launch begin(String interpreterGroupId, Set<Long> olderPids, boolean impersonates) {
-    Launch launch = new Launch(interpreterGroupId, olderPids, impersonates);
-    byGroup.put(interpreterGroupId, launch);
+  public Launch begin(ManagedInterpreterGroup group, Set<Long> olderPids, boolean impersonates) {
+    Launch launch = new Launch(group, olderPids, impersonates);
+    byGroup.put(group.getId(), launch);
     return launch;
   }
 
@@ -76,7 +100,7 @@ public final class Launches {
    * group is in progress.
    */
   public void registered(String interpreterGroupId, InetAddress address) {
-    if (!underWay(interpreterGroupId)) {
+    if (of(interpreterGroupId).isEmpty()) {
       return;
     }
     synchronized (addressByGroup) {
@@ -96,8 +120,13 @@ public final class Launches {
     }
   }
 
-  public boolean underWay(String interpreterGroupId) {
-    return byGroup.containsKey(interpreterGroupId);
+  /**
+   * The launch of the group that is in progress.
+   *
+   * @param interpreterGroupId null if a caller has named no group
+   */
+  public Optional<Launch> of(String interpreterGroupId) {
+    return Optional.ofNullable(interpreterGroupId).map(byGroup::get);
   }
 
   public Collection<Launch> all() {

@@ -89,7 +89,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     // The path of the interpreter's libraries is this server's, not that of the requesting server.
     properties.setProperty(LOCAL_REPO, ofSetting.remove(LOCAL_REPO));
     InterpreterOption option = setting.getOption();
-    Launches.Launch launch = launches.begin(group.getId(), older, option.isUserImpersonate());
+    Launches.Launch launch = launches.begin(group, older, option.isUserImpersonate());
     if (option.isExistingProcess()) {
       launches.end(launch);
     }
@@ -103,7 +103,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       boolean existing = option.isExistingProcess();
       // For a process on another machine, the local process is only the client that submits it.
       Optional<ProcessHandle> handle =
-          existing || !LauncherPlace.isThisHost(group)
+          existing || !launch.isOnThisHost()
               ? Optional.empty()
               : launch
                   .pid()

@@ -24,6 +24,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.End;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.Holding;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -41,7 +43,6 @@ public class CallerIdentityTest {
   private final List<Entry> processes = new ArrayList<>();
   private final Map<String, Set<Long>> reporting = new HashMap<>();
   private final Set<Long> launchedHere = new HashSet<>();
-  private final Set<String> launchedElsewhere = new HashSet<>();
   private final CallerIdentity identity =
       new CallerIdentity(
           sockets,
@@ -61,11 +62,6 @@ public class CallerIdentityTest {
             @Override
             public boolean launchedHere(long pid, boolean impersonates) {
               return launchedHere.contains(pid) || impersonates;
-            }
-
-            @Override
-            public boolean launchesHere(String group) {
-              return !launchedElsewhere.contains(group);
             }
           });
 
@@ -90,6 +86,20 @@ public class CallerIdentityTest {
     entry.setEpoch(processes.size());
     entry.setValue(EntryValue.process(process));
     processes.add(entry);
+  }
+
+  /** A group whose process starts on this host. */
+  private static ManagedInterpreterGroup group(String id) {
+    ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
+    when(group.getId()).thenReturn(id);
+    return group;
+  }
+
+  /** A group whose process starts on another host. */
+  private static ManagedInterpreterGroup container(String id) {
+    ManagedInterpreterGroup group = group(id);
+    when(group.getRemoteInterpreterProcess()).thenReturn(mock(RemoteInterpreterProcess.class));
+    return group;
   }
 
   private EventCaller from(String address) throws Exception {
@@ -145,7 +155,7 @@ public class CallerIdentityTest {
     InetAddress translated = InetAddress.getByName("10.0.0.2");
     launches.registered("pod", translated);
     assertEquals("no launch is in progress", Set.of(), from("10.0.0.2").groups());
-    Launches.Launch launch = launches.begin("pod", Set.of(), false);
+    Launches.Launch launch = launches.begin(container("pod"), Set.of(), false);
     launches.registered("pod", translated);
     launches.end(launch);
     assertEquals(Set.of("pod"), from("10.0.0.2").groups());
@@ -170,7 +180,7 @@ public class CallerIdentityTest {
 
   @Test
   public void launchedProcessMustBeStartedByThisServer() throws Exception {
-    Launches.Launch launch = launches.begin("new", Set.of(9L), false);
+    Launches.Launch launch = launches.begin(group("new"), Set.of(9L), false);
     reporting.put("new", Set.of(9L, 10L));
     holds(10, Holding.YES);
     // The command line names the group, but an interpreter process started the process.
@@ -186,7 +196,7 @@ public class CallerIdentityTest {
 
   @Test
   public void olderProcessOfTheGroupIsNotTheLaunchedOne() throws Exception {
-    launches.begin("new", Set.of(9L), false);
+    launches.begin(group("new"), Set.of(9L), false);
     reporting.put("new", Set.of(9L));
     launchedHere.add(9L);
     holds(9, Holding.YES);
@@ -195,8 +205,7 @@ public class CallerIdentityTest {
 
   @Test
   public void containerCanRegisterFromAnyHost() throws Exception {
-    launches.begin("pod", Set.of(), false);
-    launchedElsewhere.add("pod");
+    launches.begin(container("pod"), Set.of(), false);
     process("a", "127.0.0.1", 10);
     assertEquals(Set.of("pod"), from("10.0.0.2").groups());
     holds(10, Holding.YES);

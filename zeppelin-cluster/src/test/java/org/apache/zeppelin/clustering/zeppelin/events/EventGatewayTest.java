@@ -289,11 +289,14 @@ public class EventGatewayTest {
   @Test
   public void forwardedRegistrationIsAcceptedOnlyForAProcessOnAnotherHost() throws Exception {
     assertThrows(InterpreterRPCException.class, this::receiveRegistration);
-    launches.begin("pod", Set.of(), false);
-    assertThrows("starts on this host", InterpreterRPCException.class, this::receiveRegistration);
     ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
-    when(group.getRemoteInterpreterProcess()).thenReturn(mock(RemoteInterpreterProcess.class));
-    when(settings.getInterpreterGroupById("pod")).thenReturn(group);
+    when(group.getId()).thenReturn("pod");
+    launches.begin(group, Set.of(), false);
+    assertThrows("starts on this host", InterpreterRPCException.class, this::receiveRegistration);
+    RemoteInterpreterProcess container = mock(RemoteInterpreterProcess.class);
+    when(group.getRemoteInterpreterProcess()).thenReturn(container);
+    // The group is not in Zeppelin's settings, as after a restart of the interpreter.
     receiveRegistration();
+    verify(container).processStarted(4000, "10.0.0.7");
   }
 }
