@@ -34,21 +34,11 @@ public interface ClusterProcesses {
   boolean createInterpreter(RemoteInterpreter interpreter, String sessionId, Properties properties)
       throws IOException;
 
-  /**
-   * Closes a session of the group on all servers.
-   *
-   * @return false when the group has no process in the cluster, so that Zeppelin closes the session
-   *     itself
-   */
-  boolean closeSession(ManagedInterpreterGroup group, String sessionId);
+  /** Closes a session of the group on all servers, in place of Zeppelin. */
+  void closeSession(ManagedInterpreterGroup group, String sessionId);
 
-  /**
-   * Stops the process of the group, on whichever server it runs.
-   *
-   * @return false when the group has no process in the cluster, so that Zeppelin closes the group
-   *     itself
-   */
-  boolean closeGroup(ManagedInterpreterGroup group);
+  /** Stops the process of the group, on whichever server it runs, in place of Zeppelin. */
+  void closeGroup(ManagedInterpreterGroup group);
 
   /** Stops all processes of an interpreter setting. */
   void closeSetting(String settingId);

@@ -48,7 +48,10 @@ final class GroupHooks {
     static boolean enter(
         @Advice.This ManagedInterpreterGroup group, @Advice.Argument(0) String sessionId) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.processes().closeSession(group, sessionId);
+      if (cluster != null) {
+        cluster.processes().closeSession(group, sessionId);
+      }
+      return cluster != null;
     }
   }
 
@@ -58,7 +61,10 @@ final class GroupHooks {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This ManagedInterpreterGroup group) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.processes().closeGroup(group);
+      if (cluster != null) {
+        cluster.processes().closeGroup(group);
+      }
+      return cluster != null;
     }
   }
 

@@ -49,13 +49,13 @@ final class ProcessGateway implements ClusterProcesses {
   }
 
   @Override
-  public boolean closeSession(ManagedInterpreterGroup group, String sessionId) {
-    return interpreters().closer().closeSession(group, sessionId);
+  public void closeSession(ManagedInterpreterGroup group, String sessionId) {
+    interpreters().closer().closeSession(group, sessionId);
   }
 
   @Override
-  public boolean closeGroup(ManagedInterpreterGroup group) {
-    return interpreters().closer().closeGroup(group);
+  public void closeGroup(ManagedInterpreterGroup group) {
+    interpreters().closer().closeGroup(group);
   }
 
   @Override

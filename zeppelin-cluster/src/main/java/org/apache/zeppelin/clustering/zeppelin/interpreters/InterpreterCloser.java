@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
  * Ends interpreter sessions and processes on all servers when a user closes a session, a group or a
  * setting.
  *
- * <p>Zeppelin's close methods declare no exception. Failures are therefore thrown as {@link
+ * <p>Zeppelin's close methods never run, even for a group without a process. Meanwhile, another run
+ * can start one, and they would stop it, or remove its scheduler with the runs that wait there.
+ *
+ * <p>These methods declare no exception. Failures are therefore thrown as {@link
  * IllegalStateException}, whose text appears in REST and websocket answers.
  */
 @TouchesZeppelin("close sessions, groups and settings in the whole cluster")
@@ -61,19 +64,15 @@ public final class InterpreterCloser {
     this.inPlace = inPlace;
   }
 
-  /**
-   * Closes one session on all servers.
-   *
-   * @return false when the group has no process in the cluster, so that Zeppelin closes the session
-   *     itself
-   */
-  public boolean closeSession(ManagedInterpreterGroup group, String sessionId) {
+  /** Closes one session on all servers. */
+  public void closeSession(ManagedInterpreterGroup group, String sessionId) {
     if (!known(group)) {
       dropConf(group);
-      return false;
+      groups.abortAndDrop(group, sessionId);
+      return;
     }
     if (stopping && processesStay.getAsBoolean()) {
-      return true;
+      return;
     }
     groups.abortAndDrop(group, sessionId);
     if (!stopping) {
@@ -89,7 +88,6 @@ public final class InterpreterCloser {
         step.run();
       }
     }
-    return true;
   }
 
   /** True if the process has other sessions, and therefore keeps running. */
@@ -137,27 +135,19 @@ public final class InterpreterCloser {
     }
   }
 
-  /**
-   * Stops the group's process, wherever it runs.
-   *
-   * @return false when the group has no process in the cluster, so that Zeppelin closes the group
-   *     itself
-   */
-  public boolean closeGroup(ManagedInterpreterGroup group) {
+  /** Closes the sessions of the group, and stops its process, wherever it runs. */
+  public void closeGroup(ManagedInterpreterGroup group) {
     dropConf(group);
-    if (!known(group)) {
-      return false;
-    }
-    if (stopping && processesStay.getAsBoolean()) {
-      return true;
+    boolean hasProcess = known(group);
+    if (hasProcess && stopping && processesStay.getAsBoolean()) {
+      return;
     }
     for (String sessionId : sessionIds(group)) {
       groups.abortAndDrop(group, sessionId);
     }
-    if (!stopping) {
+    if (hasProcess && !stopping) {
       ask("stop interpreter process " + group.getId(), () -> cluster.stop(group.getId()));
     }
-    return true;
   }
 
   /** Properties that {@code %conf} has set end with the group, as in plain Zeppelin. */

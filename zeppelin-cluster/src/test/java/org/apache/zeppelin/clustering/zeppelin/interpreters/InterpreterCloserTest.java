@@ -9,21 +9,27 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.PendingConf;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -40,9 +46,9 @@ public class InterpreterCloserTest {
   private final ManagedInterpreterGroup group =
       mock(ManagedInterpreterGroup.class, CALLS_REAL_METHODS);
 
+  private final ZeppelinGroups groups = mock(ZeppelinGroups.class);
   private final InterpreterCloser closer =
-      new InterpreterCloser(
-          cluster, metadata, mock(ZeppelinGroups.class), new AttachedProcesses(), () -> false);
+      new InterpreterCloser(cluster, metadata, groups, new AttachedProcesses(), () -> false);
 
   @Before
   public void run() {
@@ -54,9 +60,9 @@ public class InterpreterCloserTest {
   }
 
   /** Zeppelin holds the lock of the group here, and needs it to open a session. */
-  private boolean close() {
+  private void close() {
     synchronized (group) {
-      return closer.closeSession(group, "ann");
+      closer.closeSession(group, "ann");
     }
   }
 
@@ -76,7 +82,7 @@ public class InterpreterCloserTest {
             })
         .when(cluster)
         .closeSession(GROUP, "ann");
-    assertTrue(close());
+    close();
     assertTrue(opened.isDone());
   }
 
@@ -91,8 +97,23 @@ public class InterpreterCloserTest {
             })
         .when(cluster)
         .closeSession(GROUP, "ann");
-    assertTrue(close());
+    close();
     assertTrue(locked.get());
+  }
+
+  /** A run may start the next process meanwhile. */
+  @Test
+  public void aGroupWithoutAProcessIsClosedOnlyOnThisServer() throws Exception {
+    when(metadata.local().get("process/" + GROUP)).thenReturn(Optional.empty());
+    when(cluster.conf()).thenReturn(mock(PendingConf.class));
+    RemoteInterpreter interpreter = new RemoteInterpreter(new Properties(), "bob", "a.B", "bob");
+    doReturn(List.of(List.of(interpreter))).when(group).values();
+    close();
+    closer.closeGroup(group);
+    verify(groups).abortAndDrop(group, "ann");
+    verify(groups).abortAndDrop(group, "bob");
+    verify(cluster, never()).closeSession(GROUP, "ann");
+    verify(cluster, never()).stop(GROUP);
   }
 
   @Test
