@@ -274,7 +274,7 @@ final class ProcessUse {
       }
     } catch (StaleException e) {
       throw new IOException(
-          "The interpreter process " + process + " has ended; run the paragraph again.", e);
+          "The interpreter process " + process + " has ended. Run the paragraph again.", e);
     }
   }
 

@@ -60,7 +60,10 @@ public final class UnsentRuns {
     running.setInterpreter(null);
     boolean again = false;
     try {
-      again = hasEnded(process.get()) && current.beginAgain(ZeppelinGroups.sessionId(used));
+      // If the session was removed as the run began, the run has asked for the next process, but
+      // Zeppelin has opened the interpreters of a new session instead of the one of the run.
+      boolean lost = hasEnded(process.get()) || (used != null && groups.hasDropped(used));
+      again = lost && current.beginAgain(ZeppelinGroups.sessionId(used));
     } catch (IOException | MetadataException e) {
       LOGGER.warn("State of process unknown, run not sent paragraph={}", running.getId(), e);
     }

@@ -202,6 +202,12 @@ public final class ZeppelinGroups implements LocalGroups {
         .findFirst();
   }
 
+  /** True if this server has removed the session of the interpreter. */
+  boolean hasDropped(Interpreter interpreter) {
+    return interpreter.getInterpreterGroup().values().stream()
+        .noneMatch(session -> session.contains(interpreter));
+  }
+
   /** Returns an empty string if the interpreter is not in a process, such as that of %conf. */
   static String sessionId(Interpreter interpreter) {
     return interpreter instanceof RemoteInterpreter

@@ -96,6 +96,15 @@ public class UnsentRunsTest {
   }
 
   @Test
+  public void aRunWhoseSessionWasRemovedBeginsAgainInTheRunningProcess() throws IOException {
+    when(cluster.findExisting(eq(GROUP), any())).thenReturn(Optional.of(process(6)));
+    when(groups.hasDropped(interpreter)).thenReturn(true);
+    current.needs(process(6));
+    assertTrue(runs.canBeginAgain());
+    verify(groups, never()).forget(any(), anyLong(), any());
+  }
+
+  @Test
   public void aFailedStartOfAProcessIsNotRepeated() {
     assertFalse(runs.canBeginAgain());
   }
