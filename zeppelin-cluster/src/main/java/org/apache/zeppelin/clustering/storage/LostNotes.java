@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports notes with parts that are on no replica. One thread adds notes; any thread may call
- * {@link #size}.
+ * {@link #has} and {@link #size}.
  */
 final class LostNotes {
 
@@ -18,7 +18,7 @@ final class LostNotes {
   private static final int REPORTED_NOTES = 100;
 
   /** The notes that the last run has found, with the versions of their pointers. */
-  private Map<String, Long> found = Map.of();
+  private volatile Map<String, Long> found = Map.of();
 
   private volatile Set<String> confirmed = Set.of();
 

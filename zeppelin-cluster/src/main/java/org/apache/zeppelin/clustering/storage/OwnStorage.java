@@ -181,11 +181,7 @@ public final class OwnStorage implements AutoCloseable {
     return unsaved;
   }
 
-  /**
-   * Reads a note.
-   *
-   * @return the text in UTF-8; the caller must not change the bytes
-   */
+  /** Reads the text of a note in UTF-8. The caller must not change the bytes. */
   public byte[] read(String noteId) throws IOException {
     return texts.read(noteId);
   }
@@ -232,11 +228,7 @@ public final class OwnStorage implements AutoCloseable {
     return revisions.list(noteId);
   }
 
-  /**
-   * Reads a revision of a note.
-   *
-   * @return the text in UTF-8
-   */
+  /** Reads the text of a revision in UTF-8. */
   public byte[] read(String noteId, String revision) throws IOException {
     return revisions.read(noteId, revision);
   }

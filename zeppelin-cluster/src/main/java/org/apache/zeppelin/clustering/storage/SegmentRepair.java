@@ -2,57 +2,43 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
-import java.util.Collection;
+import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.zeppelin.clustering.content.NoteSegments;
-import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.content.Replicas;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.segments.SegmentId;
-import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.storage.NoteRepair.Outcome;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads missing segments from other servers, and deletes those that no pointer needs. One thread
- * calls {@link #run} every second; any thread may call the other methods.
+ * Finds the notes whose segments on this disk may not match their pointers, and has {@link
+ * NoteRepair} correct them. One thread calls {@link #run} every second; any thread may call the
+ * other methods.
  */
 final class SegmentRepair {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentRepair.class);
 
-  private static final int ROUNDS = 4;
+  private static final int MANY_NOTES = 50;
+  private static final int THREADS = 8;
   private static final long UNKNOWN = -1;
 
-  /** Reads segments from other servers. */
-  @FunctionalInterface
-  private interface Fetch {
-    void run() throws IOException;
-  }
-
-  /** State of a note on this server. */
-  private enum Outcome {
-    /** Exactly the needed segments are on disk. */
-    SETTLED,
-    /** There are segments that may become garbage without another change of the note. */
-    GARBAGE_LEFT,
-    /** Needed segments are lost on all replicas. Everything else is on disk. */
-    LOST
-  }
-
   private final NoteDisk disk;
-  private final SegmentTransfer transfer;
+  private final NoteRepair repair;
 
   /**
    * By note, the version of the pointer for which exactly the needed segments are on disk. Version
@@ -78,7 +64,7 @@ final class SegmentRepair {
 
   SegmentRepair(NoteDisk disk, SegmentTransfer transfer) {
     this.disk = disk;
-    this.transfer = transfer;
+    this.repair = new NoteRepair(transfer, this::markIncomplete);
   }
 
   /**
@@ -128,54 +114,80 @@ final class SegmentRepair {
     }
     notes.removeIf(
         noteId -> pointers.getOrDefault(noteId, 0L).equals(settled.getOrDefault(noteId, UNKNOWN)));
-    notes.stream().filter(noteId -> !hasNewest(store, view, noteId)).forEach(this::markIncomplete);
-    String problem = "";
-    Map<String, Long> lost = new HashMap<>();
-    for (String noteId : notes) {
-      long version = pointers.getOrDefault(noteId, 0L);
-      // Before the work, so that a segment that arrives meanwhile is checked the next time.
-      settled.put(noteId, version);
-      try {
-        Outcome outcome = settle(store, view, noteId);
-        incomplete.remove(noteId);
-        if (outcome != Outcome.SETTLED) {
-          settled.put(noteId, UNKNOWN);
-          unsettled = true;
-        } else if (version == 0) {
-          settled.remove(noteId, version);
-        }
-        if (outcome == Outcome.LOST) {
-          lost.put(noteId, version);
-        }
-      } catch (IOException | RuntimeException e) {
-        settled.put(noteId, UNKNOWN);
-        unsettled = true;
-        problem = String.valueOf(e.getMessage());
-        incomplete.add(noteId);
-        if (version > 0 && version <= complete) {
-          // A segment that was there is damaged.
-          complete = 0;
-        }
-      }
-    }
+    notes.stream()
+        .filter(noteId -> !NoteRepair.hasNewest(store, view, noteId))
+        .forEach(this::markIncomplete);
+    AtomicReference<String> problem = new AtomicReference<>("");
+    Map<String, Long> lost = new ConcurrentHashMap<>();
+    forAll(
+        notes,
+        noteId -> {
+          long version = pointers.getOrDefault(noteId, 0L);
+          try {
+            if (check(store, view, noteId, version) == Outcome.LOST) {
+              lost.put(noteId, version);
+            }
+          } catch (IOException | RuntimeException e) {
+            failed(noteId, version);
+            problem.set(String.valueOf(e.getMessage()));
+          }
+        });
     scanned = true;
     if (incomplete.isEmpty()) {
       complete = view.index();
     }
-    report(incomplete.size(), problem);
+    report(incomplete.size(), problem.get());
     lostNotes.found(lost);
   }
 
-  /** Returns false if the segment with the last text is missing. It names the other segments. */
-  private static boolean hasNewest(SegmentStore store, MetadataView view, String noteId) {
+  /**
+   * Many notes are checked by several threads, because each missing segment waits for another
+   * server and for two fsyncs.
+   *
+   * @throws InterruptedIOException if the calling thread is interrupted, which ends all checks
+   */
+  private static void forAll(Set<String> notes, Consumer<String> check)
+      throws InterruptedIOException {
+    if (notes.size() < MANY_NOTES) {
+      notes.forEach(check);
+      return;
+    }
+    ExecutorService threads = DaemonThreads.pool("cluster-note-repair", THREADS);
     try {
-      return view.get(Keys.content(noteId))
-          .map(entry -> Pointers.target(entry.getValue().getContent().getNote()))
-          .filter(segment -> !store.has(noteId, segment))
-          .isEmpty();
-    } catch (IllegalArgumentException e) {
-      // An invalid pointer: settle() fails for this note only.
-      return false;
+      CompletableFuture.allOf(
+              notes.stream()
+                  .map(noteId -> CompletableFuture.runAsync(() -> check.accept(noteId), threads))
+                  .toArray(CompletableFuture<?>[]::new))
+          .get();
+    } catch (InterruptedException e) {
+      throw new InterruptedIOException("the server stops");
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("A check of a note has failed", e.getCause());
+    } finally {
+      DaemonThreads.end(threads);
+    }
+  }
+
+  private Outcome check(SegmentStore store, MetadataView view, String noteId, long version)
+      throws IOException {
+    // Before the work, so that a segment that arrives meanwhile is checked the next time.
+    settled.put(noteId, version);
+    Outcome outcome = repair.settle(store, view, noteId);
+    incomplete.remove(noteId);
+    if (outcome != Outcome.SETTLED) {
+      recheck(noteId);
+    } else if (version == 0) {
+      settled.remove(noteId, version);
+    }
+    return outcome;
+  }
+
+  private void failed(String noteId, long version) {
+    recheck(noteId);
+    incomplete.add(noteId);
+    if (version > 0 && version <= complete) {
+      // A segment that was there is damaged.
+      complete = 0;
     }
   }
 
@@ -194,92 +206,6 @@ final class SegmentRepair {
         LOG.info("All notes are complete on this server");
       }
       reported = problem;
-    }
-  }
-
-  /** Reads missing segments from other servers, then deletes garbage. */
-  private Outcome settle(SegmentStore store, MetadataView view, String noteId) throws IOException {
-    Optional<SegmentRef> revisions = revisions(view, noteId);
-    Set<SegmentRef> lost = new HashSet<>();
-    if (revisions.isPresent()) {
-      // The list must be complete to be read.
-      unlessLost(view, revisions.get(), lost, () -> transfer.fetch(noteId, revisions.get()));
-    }
-    NoteSegments segments = segments(store, view, noteId);
-    if (!segments.missing().isEmpty()) {
-      markIncomplete(noteId);
-    }
-    // A fetched segment can name more. Those can name none that is not known by then.
-    for (int i = 0; i < ROUNDS && !lost.containsAll(segments.missing()); i++) {
-      for (SegmentRef segment : segments.missing()) {
-        if (!lost.contains(segment)) {
-          unlessLost(view, segment, lost, () -> transfer.fetchOne(noteId, segment));
-        }
-      }
-      segments = segments(store, view, noteId);
-    }
-    if (!lost.containsAll(segments.missing())) {
-      throw new IOException("parts of note " + noteId + " cannot be read");
-    }
-    boolean settled = true;
-    for (SegmentId segment : store.segments(noteId)) {
-      if (segments.isGarbage(segment)) {
-        store.delete(noteId, segment);
-      } else if (!segments.needs(segment)) {
-        settled = false;
-      }
-    }
-    if (!lost.isEmpty()) {
-      return Outcome.LOST;
-    }
-    return settled ? Outcome.SETTLED : Outcome.GARBAGE_LEFT;
-  }
-
-  /** Reads a segment from another server. If all replicas lack it, adds it to the lost ones. */
-  private static void unlessLost(
-      MetadataView view, SegmentRef segment, Set<SegmentRef> lost, Fetch fetch) throws IOException {
-    try {
-      fetch.run();
-    } catch (NoCopyException e) {
-      if (view.get(Keys.NOTE_STORE)
-          .map(Replicas::new)
-          .filter(r -> r.isLost(e.lacking()))
-          .isEmpty()) {
-        throw e;
-      }
-      lost.add(segment);
-    }
-  }
-
-  /** Returns the segment with the list of revisions, if there is one. */
-  private static Optional<SegmentRef> revisions(MetadataView view, String noteId) {
-    return view.get(Keys.content(noteId))
-        .map(entry -> entry.getValue().getContent())
-        .filter(ContentEntry::isSetRevisions)
-        .map(pointer -> Pointers.target(pointer.getRevisions()));
-  }
-
-  static NoteSegments segments(SegmentStore store, MetadataView view, String noteId) {
-    Optional<SegmentRef> revisions = revisions(view, noteId);
-    return new NoteSegments(
-        view,
-        noteId,
-        segment -> older(store, noteId, segment, revisions.equals(Optional.of(segment))));
-  }
-
-  private static Optional<Collection<SegmentRef>> older(
-      SegmentStore store, String noteId, SegmentRef segment, boolean revisions) {
-    if (!store.has(noteId, segment)) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          revisions
-              ? NoteRevisions.segments(store, noteId, segment)
-              : store.older(noteId, segment));
-    } catch (IOException e) {
-      LOG.warn("Segment cannot be read note={} segment={}", noteId, segment, e);
-      return Optional.empty();
     }
   }
 }

@@ -104,7 +104,7 @@ final class SegmentScrub implements Runnable {
       noteId = notes.poll();
     }
     if (noteId != null) {
-      SegmentRepair.segments(store, view, noteId).needed().stream()
+      NoteRepair.segments(store, view, noteId).needed().stream()
           .filter(segment -> isDue(store.verifiedMillis(noteId, segment)))
           .forEach(due::add);
     }
@@ -121,7 +121,7 @@ final class SegmentScrub implements Runnable {
       store.verify(noteId, segment, wallMillis.getAsLong());
     } catch (SegmentMissingException e) {
       MetadataView view = metadata.get();
-      if (SegmentRepair.segments(store, view, noteId).needs(segment.id())) {
+      if (NoteRepair.segments(store, view, noteId).needs(segment.id())) {
         // Otherwise the segment of a new save is still on its way to this server.
         if (repair.wasComplete(view, noteId)) {
           LOG.warn("Segment needs repair, reading it from another server: {}", e.getMessage());

@@ -2,12 +2,16 @@
 package org.apache.zeppelin.clustering.storage;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -25,6 +29,8 @@ import org.junit.rules.TemporaryFolder;
 
 /** Server a has an empty disk. The notes were saved on the replicas a, b and c. */
 public class SegmentRepairTest {
+
+  private static final int MANY_NOTES = 60;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -66,6 +72,52 @@ public class SegmentRepairTest {
     servers.has("c", revisions.ref(), revisions.content());
     repair.run(servers.metadata());
     assertTrue("found after all", servers.store().has("n", revisions.ref()));
+  }
+
+  /** Commits pointers of many notes, which only server b has. */
+  private void manyNotes() throws Exception {
+    servers.joins("b");
+    for (int i = 0; i < MANY_NOTES; i++) {
+      NewSegment note =
+          NewSegment.of("n" + i, new SegmentId(1, 1), StoredText.NONE, new byte[i + 1])
+              .orElseThrow();
+      ContentEntry pointer = new ContentEntry(Pointers.to(note.ref()));
+      servers.commit(EntryCommands.set(Keys.content("n" + i), 0, EntryValue.content(pointer)));
+      servers.has("b", note.ref(), note.content());
+    }
+  }
+
+  @Test(timeout = 60_000)
+  public void anEmptyDiskReadsSeveralNotesAtTheSameTime() throws Exception {
+    manyNotes();
+    CountDownLatch reading = new CountDownLatch(2);
+    servers.beforeRead(
+        () -> {
+          reading.countDown();
+          reading.await();
+          return null;
+        });
+    repair.run(servers.metadata());
+    assertEquals(new NoteCopies(true, 0, 0, 0), repair.state());
+    assertEquals(MANY_NOTES, servers.store().notes().size());
+  }
+
+  @Test(timeout = 60_000)
+  public void aServerThatStopsEndsItsReadsAndIsNotComplete() throws Exception {
+    manyNotes();
+    Thread caller = Thread.currentThread();
+    AtomicInteger reads = new AtomicInteger();
+    servers.beforeRead(
+        () -> {
+          if (reads.incrementAndGet() == 1) {
+            caller.interrupt();
+          }
+          new CountDownLatch(1).await();
+          return null;
+        });
+    assertThrows(InterruptedIOException.class, () -> repair.run(servers.metadata()));
+    assertEquals(0, repair.complete());
+    assertTrue(reads + " reads", reads.get() < MANY_NOTES);
   }
 
   /** People go on editing the note, so its garbage would fill all disks. */

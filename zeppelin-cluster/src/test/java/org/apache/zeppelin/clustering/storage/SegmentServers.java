@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -45,6 +46,7 @@ final class SegmentServers {
   private final Peers peers = mock(Peers.class);
   private final NoteDisk disk = mock(NoteDisk.class);
   private final SegmentTransfer transfer = new SegmentTransfer(SELF, disk, peers, CALL_MILLIS);
+  private Callable<?> beforeRead = () -> null;
 
   SegmentServers(File directory) throws IOException {
     SegmentStore store = new SegmentStore(directory.toPath(), 0);
@@ -81,6 +83,7 @@ final class SegmentServers {
     when(service.readSegment(any(), any(), anyLong()))
         .thenAnswer(
             call -> {
+              beforeRead.call();
               byte[] file = files.getOrDefault(server + call.getArgument(1), new byte[0]);
               int offset = call.<Long>getArgument(2).intValue();
               return ByteBuffer.wrap(file, offset, file.length - offset);
@@ -106,6 +109,11 @@ final class SegmentServers {
     doAnswer(call -> call.<RpcCall<?>>getArgument(2).call(service))
         .when(peers)
         .callIdempotent(eq(server), anyLong(), any());
+  }
+
+  /** Sets what the other servers do before they send a segment. */
+  void beforeRead(Callable<?> step) {
+    beforeRead = step;
   }
 
   /** Gives a server a file for the segment. */

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.content.NoteSegments;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.content.Replicas;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the segments of one note on this disk match its pointer. Any thread may call. */
+final class NoteRepair {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NoteRepair.class);
+
+  private static final int ROUNDS = 4;
+
+  /** Reads segments from other servers. */
+  @FunctionalInterface
+  private interface Fetch {
+    void run() throws IOException;
+  }
+
+  /** State of a note on this server. */
+  enum Outcome {
+    /** Exactly the needed segments are on disk. */
+    SETTLED,
+    /** There are segments that may become garbage without another change of the note. */
+    GARBAGE_LEFT,
+    /** Needed segments are lost on all replicas. Everything else is on disk. */
+    LOST
+  }
+
+  private final SegmentTransfer transfer;
+  private final Consumer<String> incomplete;
+
+  /**
+   * @param incomplete receives the id of a note before its missing segments are read
+   */
+  NoteRepair(SegmentTransfer transfer, Consumer<String> incomplete) {
+    this.transfer = transfer;
+    this.incomplete = incomplete;
+  }
+
+  /** Returns false if the segment with the last text is missing. It names the other segments. */
+  static boolean hasNewest(SegmentStore store, MetadataView view, String noteId) {
+    try {
+      return view.get(Keys.content(noteId))
+          .map(entry -> Pointers.target(entry.getValue().getContent().getNote()))
+          .filter(segment -> !store.has(noteId, segment))
+          .isEmpty();
+    } catch (IllegalArgumentException e) {
+      // An invalid pointer: settle() fails for this note only.
+      return false;
+    }
+  }
+
+  /** Reads missing segments from other servers, then deletes garbage. */
+  Outcome settle(SegmentStore store, MetadataView view, String noteId) throws IOException {
+    Optional<SegmentRef> revisions = revisions(view, noteId);
+    Set<SegmentRef> lost = new HashSet<>();
+    if (revisions.isPresent()) {
+      // The list must be complete to be read.
+      unlessLost(view, revisions.get(), lost, () -> transfer.fetch(noteId, revisions.get()));
+    }
+    NoteSegments segments = segments(store, view, noteId);
+    if (!segments.missing().isEmpty()) {
+      incomplete.accept(noteId);
+    }
+    // A fetched segment can name more. Those can name none that is not known by then.
+    for (int i = 0; i < ROUNDS && !lost.containsAll(segments.missing()); i++) {
+      for (SegmentRef segment : segments.missing()) {
+        if (!lost.contains(segment)) {
+          unlessLost(view, segment, lost, () -> transfer.fetchOne(noteId, segment));
+        }
+      }
+      segments = segments(store, view, noteId);
+    }
+    if (!lost.containsAll(segments.missing())) {
+      throw new IOException("parts of note " + noteId + " cannot be read");
+    }
+    boolean settled = true;
+    for (SegmentId segment : store.segments(noteId)) {
+      if (segments.isGarbage(segment)) {
+        store.delete(noteId, segment);
+      } else if (!segments.needs(segment)) {
+        settled = false;
+      }
+    }
+    if (!lost.isEmpty()) {
+      return Outcome.LOST;
+    }
+    return settled ? Outcome.SETTLED : Outcome.GARBAGE_LEFT;
+  }
+
+  /** Reads a segment from another server. If all replicas lack it, adds it to the lost ones. */
+  private static void unlessLost(
+      MetadataView view, SegmentRef segment, Set<SegmentRef> lost, Fetch fetch) throws IOException {
+    try {
+      fetch.run();
+    } catch (NoCopyException e) {
+      if (view.get(Keys.NOTE_STORE)
+          .map(Replicas::new)
+          .filter(r -> r.isLost(e.lacking()))
+          .isEmpty()) {
+        throw e;
+      }
+      lost.add(segment);
+    }
+  }
+
+  /** Returns the segment with the list of revisions, if there is one. */
+  private static Optional<SegmentRef> revisions(MetadataView view, String noteId) {
+    return view.get(Keys.content(noteId))
+        .map(entry -> entry.getValue().getContent())
+        .filter(ContentEntry::isSetRevisions)
+        .map(pointer -> Pointers.target(pointer.getRevisions()));
+  }
+
+  static NoteSegments segments(SegmentStore store, MetadataView view, String noteId) {
+    Optional<SegmentRef> revisions = revisions(view, noteId);
+    return new NoteSegments(
+        view,
+        noteId,
+        segment -> older(store, noteId, segment, revisions.equals(Optional.of(segment))));
+  }
+
+  private static Optional<Collection<SegmentRef>> older(
+      SegmentStore store, String noteId, SegmentRef segment, boolean revisions) {
+    if (!store.has(noteId, segment)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          revisions
+              ? NoteRevisions.segments(store, noteId, segment)
+              : store.older(noteId, segment));
+    } catch (IOException e) {
+      LOG.warn("Segment cannot be read note={} segment={}", noteId, segment, e);
+      return Optional.empty();
+    }
+  }
+}
