@@ -28,9 +28,12 @@ servers.
   --servers N       3, 5, 7 or 9 (default: 3)
   --readers N       additional browsers that open and read notes (default: 0)
   --writers N       additional users who edit these notes (default: 0)
+  --pause-factor N  the usual clients pause N times as long, but not the readers and writers; for
+                    a machine that would be overloaded (default: 1)
   --notes N         notes that exist before the first start (default: 1)
   --large-notes N   how many of them have 30 MB (default: 0)
-  --kinds K,K,...   only faults of these kinds, as named by --plan
+  --kinds K,K,...   only faults of these kinds, as named by --plan; a kind that is named several
+                    times occurs more often
   --shared-storage  the servers share one directory of notes; without it, each keeps the notes on
                     its own disk, and some faults also damage them
   --plan            print the schedule and exit

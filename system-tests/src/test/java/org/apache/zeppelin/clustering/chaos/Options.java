@@ -14,6 +14,7 @@ final class Options {
   private static final int MAX_SECONDS = 100_000;
   private static final int MAX_READERS = 1_000;
   private static final int DEFAULT_NOTES = 1;
+  private static final int MAX_PAUSE_FACTOR = 100;
   private static final int MAX_LARGE_NOTES = 10;
   private static final int MAX_NOTES = 100_000;
 
@@ -23,6 +24,7 @@ final class Options {
   int servers = 3;
   int readers;
   int writers;
+  int pauseFactor = 1;
   int notes = DEFAULT_NOTES;
   int largeNotes;
   boolean plan;
@@ -57,6 +59,9 @@ final class Options {
           break;
         case "--writers":
           options.writers = number(option, value(option, rest), MAX_READERS);
+          break;
+        case "--pause-factor":
+          options.pauseFactor = number(option, value(option, rest), MAX_PAUSE_FACTOR);
           break;
         case "--large-notes":
           options.largeNotes = number(option, value(option, rest), MAX_LARGE_NOTES);

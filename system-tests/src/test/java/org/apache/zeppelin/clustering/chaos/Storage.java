@@ -147,10 +147,11 @@ final class Storage {
     String lacking = "";
     if (!health.awaitCaughtUp(server, CATCH_UP_SECONDS)) {
       lacking = "metadata";
+    } else if (!health.awaitNotes(List.of(server), stopped, NOTES_SECONDS)) {
+      // First: a server that has started compares all notes with its disk, which can take minutes.
+      lacking = "notes";
     } else if (!Health.await(CATCH_UP_SECONDS, segments::replaced)) {
       lacking = "undamaged segments";
-    } else if (!health.awaitNotes(List.of(server), stopped, NOTES_SECONDS)) {
-      lacking = "notes";
     }
     if (!lacking.isEmpty()) {
       findings.violation(

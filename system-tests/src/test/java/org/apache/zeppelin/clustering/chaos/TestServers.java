@@ -170,8 +170,9 @@ final class TestServers {
             SecuritySettings.SECRET_FILE + "=" + secret(),
             // By default, newer Zeppelin releases accept browsers from localhost only.
             "zeppelin.server.allowed.origins=*",
-            // Frequent snapshots, so that faults occur during some of them.
-            "zeppelin.cluster.snapshot.threshold=400",
+            // Frequent snapshots, so that faults occur during some of them. With many notes,
+            // each takes seconds.
+            "zeppelin.cluster.snapshot.threshold=" + Math.max(400, options.notes / 10),
             "zeppelin.cluster.note.idle.ms=20000")) {
       command.addAll(List.of("--set", setting));
     }

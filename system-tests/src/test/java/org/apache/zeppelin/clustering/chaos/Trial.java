@@ -64,10 +64,11 @@ final class Trial {
     RunClients runs = new RunClients(servers, ann, findings);
     CronNotes cron = new CronNotes(servers, ann, findings);
     cron.make();
-    Work work = new Work(findings);
+    Work work = new Work(findings, options.pauseFactor);
+    Work steady = new Work(findings, 1);
     metadata.start(work, options.seed);
     edits.start(work, options.seed);
-    edits.startWriters(work, options.writers, options.seed);
+    edits.startWriters(steady, options.writers, options.seed);
     runs.start(work, options.seed);
     new PermissionClients(servers, ann, bob, findings).start(work, options.seed);
     PrivateNotes secrets = new PrivateNotes(servers, ann, findings);
@@ -75,11 +76,11 @@ final class Trial {
     secrets.start(work, options.seed);
     intruder.start(work, options.seed);
     ProcessWatch processes = new ProcessWatch(servers.processes(), findings);
-    processes.start(work);
+    processes.start(steady);
     ReadClients readers = new ReadClients(options.readers, notes, findings);
-    readers.start(work, bob, options.seed);
+    readers.start(steady, bob, options.seed);
     FootprintWatch footprints = new FootprintWatch(servers, findings);
-    footprints.start(work);
+    footprints.start(steady);
     Leader leader = new Leader(servers, ann);
     Nemesis nemesis =
         new Nemesis(
@@ -99,6 +100,7 @@ final class Trial {
     }
     Thread.sleep(AFTERWARDS_MILLIS);
     work.stop(LONGEST_ROUND_SECONDS);
+    steady.stop(LONGEST_ROUND_SECONDS);
     findings.say("the clients have stopped");
     cron.stop();
     ChangeLog changes = new ChangeLog(processes.deaths(), nemesis.disturbances());

@@ -10,11 +10,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Work {
 
   private final Findings findings;
+  private final int pauseFactor;
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final List<Thread> threads = new ArrayList<>();
 
-  Work(Findings findings) {
+  /**
+   * @param pauseFactor multiplies the pauses of all clients
+   */
+  Work(Findings findings, int pauseFactor) {
     this.findings = findings;
+    this.pauseFactor = pauseFactor;
   }
 
   /** One round of a client. If it fails, the client continues with the next one. */
@@ -29,7 +34,7 @@ final class Work {
               try {
                 while (!stopped.get()) {
                   once(name, round);
-                  TimeUnit.MILLISECONDS.sleep(pauseMillis);
+                  TimeUnit.MILLISECONDS.sleep(pauseFactor * pauseMillis);
                 }
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
