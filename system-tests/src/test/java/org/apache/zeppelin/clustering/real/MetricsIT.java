@@ -57,45 +57,29 @@ public class MetricsIT {
     }
   }
 
-  private static HttpResponse<String> health(int server, String kind)
-      throws IOException, InterruptedException {
-    URI address = URI.create(cluster.url(server) + "/health/" + kind);
-    return HTTP.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
-  }
-
-  private static void awaitReadiness(int server, int status, String text) throws Exception {
-    cluster.await(
-        "readiness " + status + " of server " + server,
-        () -> {
-          HttpResponse<String> answer = health(server, "readiness");
-          return answer.statusCode() + " " + answer.body();
-        },
-        answer -> answer.startsWith(status + " ") && answer.contains(text));
-  }
-
   @Test
   public void aServerIsReadyIfItAcceptsWork() throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
-      awaitReadiness(server, 200, "cluster");
+      cluster.awaitReadiness(server, 200, "cluster");
     }
     cluster.script("drain", "3");
-    awaitReadiness(3, NOT_READY, "drained");
-    assertEquals(200, health(3, "liveness").statusCode());
-    awaitReadiness(1, 200, "cluster");
+    cluster.awaitReadiness(3, NOT_READY, "drained");
+    assertEquals(200, cluster.health(3, "liveness").statusCode());
+    cluster.awaitReadiness(1, 200, "cluster");
     cluster.script("undrain", "3");
-    awaitReadiness(3, 200, "cluster");
+    cluster.awaitReadiness(3, 200, "cluster");
 
     cluster.script("pause", "2");
     cluster.script("pause", "3");
     try {
-      awaitReadiness(1, NOT_READY, "majority");
-      assertEquals(200, health(1, "liveness").statusCode());
+      cluster.awaitReadiness(1, NOT_READY, "majority");
+      assertEquals(200, cluster.health(1, "liveness").statusCode());
     } finally {
       cluster.script("resume", "2");
       cluster.script("resume", "3");
     }
     for (int server = 1; server <= SERVERS; server++) {
-      awaitReadiness(server, 200, "cluster");
+      cluster.awaitReadiness(server, 200, "cluster");
     }
   }
 

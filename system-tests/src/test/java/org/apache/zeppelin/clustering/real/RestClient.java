@@ -117,6 +117,16 @@ class RestClient {
     return response.statusCode() + " " + response.body();
   }
 
+  /**
+   * Requests Zeppelin's {@code /health/readiness} or {@code /health/liveness} without a login.
+   *
+   * @param kind the last part of the path
+   */
+  HttpResponse<String> health(int server, String kind) throws IOException, InterruptedException {
+    URI address = URI.create(url(server) + "/health/" + kind);
+    return http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
   /** The id of the session that the logged-in user has at the server. */
   String sessionId(int server) {
     return cookies.get(server).substring(cookies.get(server).indexOf('=') + 1);

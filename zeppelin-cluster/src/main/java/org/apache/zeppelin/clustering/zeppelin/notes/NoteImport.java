@@ -198,6 +198,12 @@ public final class NoteImport implements Runnable {
     // Before the first note: a server that finds a note without permissions makes it public.
     permissions.adopt(noteIds);
     List<NoteInfo> toImport = missing(notes);
+    if (left == NOT_TRIED && toImport.size() < notes.size()) {
+      LOGGER.info(
+          "Notes skipped, the cluster already has notes with their ids skipped={} notes={}",
+          notes.size() - toImport.size(),
+          notes.size());
+    }
     if (!toImport.isEmpty()) {
       history.open();
     }
