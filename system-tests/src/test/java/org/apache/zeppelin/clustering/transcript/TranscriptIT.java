@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.transcript;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public class TranscriptIT {
 
   @Test
   public void comparisonReportsTheEffectsOfASetting() throws Exception {
-    try (Rehearsal rehearsal = rehearsal("seeded", LITTLE_PATIENCE, "together", "cron/set")) {
+    try (Rehearsal rehearsal = rehearsal("seeded", LITTLE_PATIENCE, "together", "jobs/list")) {
       Transcript plain = rehearsal.plain("plain", null, List.of());
       Transcript other =
           rehearsal.plain(
@@ -90,11 +91,11 @@ public class TranscriptIT {
               plain,
               List.of(
                   "zeppelin.notebook.collaborative.mode.enable=false",
-                  "zeppelin.notebook.cron.enable=false"));
+                  "zeppelin.jobmanager.enable=false"));
       String differences = text(Comparison.of(plain, other));
       assertNotEquals("", differences);
-      for (String seen : List.of("PATCH_PARAGRAPH", "COLLABORATIVE_MODE_STATUS", "cron/set")) {
-        assertEquals(differences, true, differences.contains(seen));
+      for (String seen : List.of("PATCH_PARAGRAPH", "COLLABORATIVE_MODE_STATUS", "jobs/list")) {
+        assertTrue(differences, differences.contains(seen));
       }
     }
   }
