@@ -222,8 +222,8 @@ final class ServerSession implements AutoCloseable {
             }
             noticeLapse();
             knownReport = reply.isSetReport() ? reply.getReport() : NO_REPORT;
-            if (knownReport == NO_REPORT) {
-              // A new leader has no report yet, so send the full report at once.
+            if (knownReport == NO_REPORT || lapsed) {
+              // A new leader has no report yet, and a late answer does not renew the lease.
               nextTryNanos = nanoTicker.getAsLong();
             }
           } else {

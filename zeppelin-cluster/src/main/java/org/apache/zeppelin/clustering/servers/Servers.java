@@ -68,7 +68,7 @@ public final class Servers implements AutoCloseable {
     this.session =
         new ServerSession(
             metadata, identity, drain, settings, heartbeats, events, zone, nanoTicker);
-    this.waiting = new SessionWait(metadata, identity.id(), session);
+    this.waiting = new SessionWait(metadata, identity.id(), session, nanoTicker);
     this.directory = new ServerDirectory(metadata);
     this.status = new StatusReader(metadata, session::state, session::silentNanos);
   }
@@ -96,8 +96,8 @@ public final class Servers implements AutoCloseable {
   }
 
   /**
-   * Returns this server's session. Blocks while a lease that ended less than 5 s ago can be renewed
-   * by the next leader.
+   * Returns this server's session. Blocks for up to 5 s if its lease has just ended, or if a new
+   * leader is about to renew it.
    *
    * @throws MetadataUnavailableException if this server may not act for the cluster at present; the
    *     message can be shown to users and names the unreachable servers

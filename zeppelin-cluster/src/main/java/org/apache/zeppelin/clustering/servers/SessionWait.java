@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +30,14 @@ final class SessionWait implements SessionListener {
   private final Metadata metadata;
   private final String serverId;
   private final ServerSession session;
+  private final LongSupplier nanoTicker;
   private final CompletableFuture<String> first = new CompletableFuture<>();
 
-  SessionWait(Metadata metadata, String serverId, ServerSession session) {
+  SessionWait(Metadata metadata, String serverId, ServerSession session, LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.session = session;
+    this.nanoTicker = nanoTicker;
   }
 
   @Override
@@ -79,12 +83,27 @@ final class SessionWait implements SessionListener {
   }
 
   private void awaitRenewal(long lapsedNanos) {
+    long startNanos = nanoTicker.getAsLong();
     try {
-      while (session.lapsedWithin(lapsedNanos)) {
+      while (session.lapsedWithin(lapsedNanos)
+          || (isBeingRenewed() && nanoTicker.getAsLong() - startNanos < lapsedNanos)) {
         TimeUnit.MILLISECONDS.sleep(RENEWAL_CHECK_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * True if the lease has ended, but a leader is reachable and no heartbeat has failed. After a
+   * long election, the new leader can answer a user's request before it renews the lease.
+   */
+  private boolean isBeingRenewed() {
+    if (session.state() != ServerLease.State.LAPSED || session.problem().isPresent()) {
+      return false;
+    }
+    MetadataStatus status = metadata.status();
+    return status.majority()
+        && status.leader().filter(leader -> !status.missing().contains(leader)).isPresent();
   }
 }
