@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -28,6 +29,12 @@ public interface MetadataView {
 
   /** Returns the entries whose keys start with the prefix, sorted by key. */
   List<Entry> list(String prefix);
+
+  /**
+   * Returns the versions of the entries whose keys start with the prefix, by the rest of the key.
+   * Unlike {@link #list}, this copies no entry.
+   */
+  Map<String, Long> versions(String prefix);
 
   /** Number of interpreter processes that the server manages. */
   int processes(String manager);

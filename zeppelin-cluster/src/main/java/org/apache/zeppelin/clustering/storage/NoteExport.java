@@ -200,15 +200,20 @@ final class NoteExport implements AutoCloseable {
   private void follow(MetadataView view, String noteId, String path, boolean all)
       throws IOException {
     files.move(noteId, path);
-    Optional<Entry> content = view.get(Keys.content(noteId));
-    if (content.isEmpty()) {
+    String key = Keys.content(noteId);
+    // Most notes have not changed, so their pointers are not copied.
+    Optional<Long> modifiedMillis = view.read(key, Entry::getModifiedMillis);
+    if (modifiedMillis.isEmpty()) {
       return;
     }
-    long committedMillis = content.get().getModifiedMillis();
+    long committedMillis = modifiedMillis.get();
     if (files.has(noteId, committedMillis)) {
       changes.remove(noteId);
-    } else if (isDue(noteId, content.get().getVersion()) || all) {
-      byte[] text = texts.read(noteId, content.get().getValue().getContent());
+      return;
+    }
+    Entry content = view.get(key).orElseThrow();
+    if (isDue(noteId, content.getVersion()) || all) {
+      byte[] text = texts.read(noteId, content.getValue().getContent());
       files.write(noteId, path, text, committedMillis);
       changes.remove(noteId);
     }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.storage.NoteRepair.Outcome;
@@ -103,10 +101,7 @@ final class SegmentRepair {
     }
     unsettled = false;
     SegmentStore store = disk.store();
-    Map<String, Long> pointers = new HashMap<>();
-    for (Entry entry : view.list(Keys.CONTENT_PREFIX)) {
-      pointers.put(entry.getKey().substring(Keys.CONTENT_PREFIX.length()), entry.getVersion());
-    }
+    Map<String, Long> pointers = view.versions(Keys.CONTENT_PREFIX);
     Set<String> notes = new HashSet<>(pointers.keySet());
     notes.addAll(settled.keySet());
     if (!scanned) {

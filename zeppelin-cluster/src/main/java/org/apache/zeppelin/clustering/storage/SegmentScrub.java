@@ -94,8 +94,7 @@ final class SegmentScrub implements Runnable {
   private void next(SegmentStore store) {
     MetadataView view = metadata.get();
     if (notes.isEmpty()) {
-      view.list(Keys.CONTENT_PREFIX)
-          .forEach(entry -> notes.add(entry.getKey().substring(Keys.CONTENT_PREFIX.length())));
+      notes.addAll(view.versions(Keys.CONTENT_PREFIX).keySet());
     }
     if (++looked % NOTES_UNTIL_REPEAT == 0 && !repaired.isEmpty()) {
       noteId = repaired.iterator().next();

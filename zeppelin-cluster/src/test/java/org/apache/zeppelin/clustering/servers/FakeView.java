@@ -57,6 +57,13 @@ final class FakeView implements MetadataView {
   }
 
   @Override
+  public Map<String, Long> versions(String prefix) {
+    Map<String, Long> versions = new TreeMap<>();
+    list(prefix).forEach(e -> versions.put(e.getKey().substring(prefix.length()), e.getVersion()));
+    return versions;
+  }
+
+  @Override
   public int processes(String manager) {
     return processes(process -> process.getManager().equals(manager));
   }

@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -154,6 +156,23 @@ public final class MetadataState implements MetadataView {
         .tree()
         .visitFrom(prefix, (key, entry) -> key.startsWith(prefix) && found.add(entry.deepCopy()));
     return found;
+  }
+
+  @Override
+  public Map<String, Long> versions(String prefix) {
+    Map<String, Long> versions = new LinkedHashMap<>();
+    entries
+        .tree()
+        .visitFrom(
+            prefix,
+            (key, entry) -> {
+              if (!key.startsWith(prefix)) {
+                return false;
+              }
+              versions.put(key.substring(prefix.length()), entry.getVersion());
+              return true;
+            });
+    return versions;
   }
 
   @Override

@@ -19,6 +19,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.RecordingListener;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -106,6 +107,14 @@ public class MetadataStateTest {
         ResultCode.OK,
         log.commit(put("note/a", "x"), casDelete("note/a", 2), cas("note/a", 0, "z")));
     assertEquals("z", entry("note/a").getValue().getNote().getOwner());
+  }
+
+  @Test
+  public void versionsAreThoseOfTheEntriesWithThePrefix() {
+    log.commit(put("note/a", "x"), put("note/b/1", "x"), put("note/c", "x"));
+    long first = log.index();
+    log.commit(put("note/b/2", "x"));
+    assertEquals(Map.of("1", first, "2", log.index()), log.state.versions("note/b/"));
   }
 
   @Test
