@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.notebook.AuthorizationService;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
@@ -111,7 +112,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
     // server.
     if (sinceMillis == 0 || callback.getClass().getName().startsWith(REST)) {
       found.addAll(ofOthers());
-      found.addAll(ofNobody());
+      found.addAll(ofNobody(context.getUserAndRoles()));
     }
     List<NoteJobInfo> jobs = new ArrayList<>();
     for (JsonObject job : found) {
@@ -164,19 +165,17 @@ public final class JobPages implements JobCalls, AutoCloseable {
     return services.settings().interpreters().callTimeoutMillis();
   }
 
-  private List<JsonObject> ofNobody() {
+  /** Reads only the user's own notes, so that no user can make a server read the whole storage. */
+  private List<JsonObject> ofNobody(Set<String> names) throws IOException {
+    Map<String, String> paths = new LinkedHashMap<>(Map.copyOf(notes.getNotesInfo()));
+    paths.keySet().removeIf(noteId -> owners.known(noteId).isPresent());
     List<JsonObject> jobs = new ArrayList<>();
-    for (Map.Entry<String, String> each : Map.copyOf(notes.getNotesInfo()).entrySet()) {
-      if (owners.known(each.getKey()).isPresent()) {
-        continue;
-      }
+    for (String noteId : rights.allowed(Right.OWN, paths.keySet(), names)) {
       try {
-        jobs.add(
-            json(
-                new NoteJobInfo(
-                    storage.get(each.getKey(), each.getValue(), AuthenticationInfo.ANONYMOUS))));
+        Note note = storage.get(noteId, paths.get(noteId), AuthenticationInfo.ANONYMOUS);
+        jobs.add(json(new NoteJobInfo(note)));
       } catch (IOException | RuntimeException e) {
-        LOGGER.debug("Job of a note not listed note={}", each.getKey(), e);
+        LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }
     }
     return jobs;

@@ -5,19 +5,31 @@ import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.notebook.AuthorizationService;
+import org.apache.zeppelin.notebook.NoteManager;
+import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.service.ServiceContext;
+import org.apache.zeppelin.service.SimpleServiceCallback;
+import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Test;
 
 public class JobPagesTest {
@@ -47,6 +59,28 @@ public class JobPagesTest {
         }) {
       assertEquals(Optional.of(message), shown(message));
     }
+  }
+
+  @Test
+  public void listReadsOnlyNotesThatTheUserOwns() throws IOException {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.settings().zeppelin().isJobManagerEnabled()).thenReturn(true);
+    when(services.metadata().local()).thenReturn(mock(MetadataView.class));
+    NoteManager notes = mock(NoteManager.class);
+    when(notes.getNotesInfo()).thenReturn(Map.of("hers", "/a", "his", "/b"));
+    NotebookRepo storage = mock(NotebookRepo.class);
+    Set<String> ann = Set.of("ann");
+    when(rights.allowed(Right.OWN, Set.of("hers", "his"), ann)).thenReturn(List.of("hers"));
+    try (JobPages pages =
+        new JobPages(services, null, notes, storage, mock(NoteOwners.class), rights, null)) {
+      pages.list(
+          mock(AuthorizationService.class),
+          0,
+          new ServiceContext(new AuthenticationInfo("ann"), ann),
+          new SimpleServiceCallback<>());
+    }
+    verify(storage).get(eq("hers"), eq("/a"), any());
+    verifyNoMoreInteractions(storage);
   }
 
   private Optional<String> shown(String message) {
