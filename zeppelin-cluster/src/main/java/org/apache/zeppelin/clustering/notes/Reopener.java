@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,7 +93,7 @@ final class Reopener implements SessionListener {
    */
   void lost(String server) {
     for (View view : views.lookingOn(server)) {
-      view.noteId().ifPresent(id -> executor.execute(() -> view.reopen(id)));
+      view.noteId().ifPresent(id -> soon(() -> view.reopen(id), RETRY_MILLIS));
     }
   }
 
@@ -102,7 +103,7 @@ final class Reopener implements SessionListener {
    */
   @Override
   public void onSessionOpened(String session) {
-    executor.execute(() -> renew(session));
+    soon(() -> renew(session), RETRY_MILLIS);
   }
 
   private void renew(String opened) {
@@ -122,11 +123,28 @@ final class Reopener implements SessionListener {
   /** Opens all notes again, because browsers may show edits that were not saved. Does not block. */
   void doubtful() {
     for (View view : views.all()) {
-      view.noteId().ifPresent(id -> executor.execute(() -> view.reopen(id)));
+      view.noteId().ifPresent(id -> soon(() -> view.reopen(id), RETRY_MILLIS));
     }
     for (String noteId : owners.owned()) {
       for (LocalBrowser browser : notes.viewers(noteId)) {
-        executor.execute(() -> reopenHere(browser, noteId));
+        soon(() -> reopenHere(browser, noteId), RETRY_MILLIS);
+      }
+    }
+  }
+
+  private void soon(Runnable work, long pauseMillis) {
+    executor.execute(() -> retry(work, pauseMillis));
+  }
+
+  /** Runs the work now, and again later if it needs a majority, as the check of a login does. */
+  private void retry(Runnable work, long pauseMillis) {
+    try {
+      work.run();
+    } catch (MetadataException e) {
+      LOGGER.info("Note not opened again, retrying reason={}", e.getMessage());
+      if (!timer.isShutdown()) {
+        long next = Math.min(MAX_RETRY_MILLIS, 2 * pauseMillis);
+        timer.schedule(() -> soon(work, next), pauseMillis, TimeUnit.MILLISECONDS);
       }
     }
   }
@@ -179,7 +197,7 @@ final class Reopener implements SessionListener {
     if (!here.isEmpty() && !ready(noteId)) {
       return false;
     }
-    here.forEach(browser -> reopenHere(browser, noteId));
+    here.forEach(browser -> retry(() -> reopenHere(browser, noteId), RETRY_MILLIS));
     boolean waiting = false;
     for (View view : views.lookingAt(noteId)) {
       waiting |= !reopen(view, noteId);

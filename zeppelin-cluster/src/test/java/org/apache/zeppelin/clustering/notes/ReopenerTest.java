@@ -9,6 +9,7 @@ import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -98,6 +100,55 @@ public class ReopenerTest {
     verify(browser).reopen("note");
     assertTrue(later.isEmpty());
     verify(notes).followed(2);
+  }
+
+  @Test
+  public void aNoteIsOpenedAgainAfterLostMessagesWhenLoginsCanBeChecked() {
+    assertRetried(() -> reopener.lost("lost"));
+  }
+
+  @Test
+  public void aDoubtfulNoteIsOpenedAgainWhenLoginsCanBeChecked() {
+    assertRetried(reopener::doubtful);
+  }
+
+  @Test
+  public void aDoubtfulNoteOfThisServerIsOpenedAgainWhenLoginsCanBeChecked() {
+    views.of(browser).looksHere();
+    when(owners.owned()).thenReturn(List.of("note"));
+    when(notes.viewers("note")).thenReturn(List.of(browser));
+    assertRetried(reopener::doubtful);
+  }
+
+  @Test
+  public void aNoteIsOpenedAgainInANewSessionWhenLoginsCanBeChecked() {
+    assertRetried(() -> reopener.onSessionOpened("next"));
+  }
+
+  @Test
+  public void aNoteThatThisServerTakesOverIsOpenedAgainWhenLoginsCanBeChecked() throws Exception {
+    views.of(browser).looksHere();
+    when(notes.viewers("note")).thenReturn(List.of(browser));
+    when(owners.find(any(), anyBoolean()))
+        .thenAnswer(
+            call -> {
+              when(owners.known("note")).thenReturn(Optional.of("me"));
+              when(owners.owns("note")).thenReturn(true);
+              return null;
+            });
+    assertRetried(() -> reopener.moved("note", ++index));
+  }
+
+  private void assertRetried(Runnable event) {
+    when(browser.reopen("note"))
+        .thenThrow(new MetadataException("Logins cannot be checked"))
+        .thenReturn(true);
+    event.run();
+    runAll();
+    later.remove().run();
+    runAll();
+    verify(browser, times(2)).reopen("note");
+    assertTrue(later.isEmpty());
   }
 
   /** Every server receives the changes of all notes, including new and removed ones. */
