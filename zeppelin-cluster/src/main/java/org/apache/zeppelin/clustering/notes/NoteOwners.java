@@ -210,12 +210,15 @@ public final class NoteOwners implements AutoCloseable {
   public void requireOwned(String noteId, String consequence) throws IOException {
     if (!ownsRenewed(noteId)) {
       throw new IOException(
-          "This server does not own note "
-              + noteId
-              + known(noteId).map(other -> " (owner: " + other + ")").orElse("")
-              + ": "
-              + consequence);
+          "This server does not own note " + noteId + whyNotOwned(noteId) + ": " + consequence);
     }
+  }
+
+  private String whyNotOwned(String noteId) {
+    if (servers.session().isEmpty()) {
+      return " while it has no connection to the cluster";
+    }
+    return known(noteId).map(other -> " (owner: " + other + ")").orElse("");
   }
 
   /** Like {@link #owns}, but waits if this server's lease has lapsed and can be renewed. */
