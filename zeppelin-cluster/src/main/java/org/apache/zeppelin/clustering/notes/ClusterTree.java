@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.notes;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -160,6 +162,7 @@ public final class ClusterTree implements AutoCloseable {
    */
   public void lockPaths(Collection<String> noteIds) throws IOException {
     try {
+      announcePathChange();
       if (owners.lock(lock.version(), noteIds)) {
         fence.revokeEnded();
       }
@@ -170,6 +173,20 @@ public final class ClusterTree implements AutoCloseable {
     } catch (MetadataException e) {
       throw new IOException("The list of notes cannot be changed now: " + e.getMessage(), e);
     }
+  }
+
+  /** Makes future owners lock paths themselves. Returns when this server knows all other owners. */
+  private void announcePathChange() throws IOException, InterruptedException {
+    if (TreeCommands.changingPaths(metadata.local()).equals(Optional.of(lock.version()))) {
+      return;
+    }
+    Result result =
+        Blocking.await(metadata.commit(TreeCommands.changePaths(lock.session(), lock.version())));
+    if (result.getCode() != ResultCode.OK) {
+      throw new IOException(
+          "Nothing was changed: this server lost its connection to the cluster. Try again");
+    }
+    lock.awaitFollowed(result.getIndex());
   }
 
   /**

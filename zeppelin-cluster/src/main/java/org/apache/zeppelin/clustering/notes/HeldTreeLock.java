@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.notes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.wire.TreeChange;
@@ -12,6 +13,7 @@ final class HeldTreeLock {
 
   private final String session;
   private final long version;
+  private final long acquiredNanos;
   private final List<TreeChange> changes = new ArrayList<>();
   private final List<Runnable> whenPublished = new ArrayList<>();
   private int depth = 1;
@@ -20,9 +22,14 @@ final class HeldTreeLock {
    * @param session to which the lock is tied
    * @param version log index at which the lock was acquired
    */
-  HeldTreeLock(String session, long version) {
+  HeldTreeLock(String session, long version, long acquiredNanos) {
     this.session = session;
     this.version = version;
+    this.acquiredNanos = acquiredNanos;
+  }
+
+  long heldMillis(long nowNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nowNanos - acquiredNanos);
   }
 
   String session() {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Locks the paths of notes on every server that may write them: on this server, and on the owners
  * of the notes. Only the server that holds the lock of the tree does this. A server that becomes an
- * owner later finds the lock of the tree in the metadata.
+ * owner later finds the change in the metadata: see {@link TreeCommands#changingPaths}.
  */
 public final class OwnerLocks {
 

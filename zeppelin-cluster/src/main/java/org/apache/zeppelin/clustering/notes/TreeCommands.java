@@ -4,11 +4,14 @@ package org.apache.zeppelin.clustering.notes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
@@ -21,6 +24,9 @@ final class TreeCommands {
 
   static final String LOCK = Keys.LOCK_PREFIX + "notes";
   static final String TOPIC = "notes/tree";
+
+  /** Has the version of {@link #LOCK} until the holder of the lock begins to change paths. */
+  private static final String PATHS_KEPT = Keys.LOCK_PREFIX + "paths-kept";
 
   /** Prefix of the keys of paths that are reserved for new notes. */
   static final String RESERVATIONS = LOCK + "/";
@@ -38,7 +44,21 @@ final class TreeCommands {
   static List<Command> lock(String server, String session, long version) {
     EntryValue holder = EntryValue.lock(new LockEntry(server, session));
     return List.of(
-        EntryCommands.requireSession(session), EntryCommands.set(LOCK, version, holder, session));
+        EntryCommands.requireSession(session),
+        EntryCommands.set(LOCK, version, holder, session),
+        EntryCommands.remove(PATHS_KEPT),
+        EntryCommands.set(PATHS_KEPT, 0, holder, session));
+  }
+
+  /** Returns the version of the lock of the tree, if its holder may be changing paths. */
+  static Optional<Long> changingPaths(MetadataView view) {
+    long kept = EntryCommands.version(view.get(PATHS_KEPT));
+    return view.get(LOCK).map(Entry::getVersion).filter(lock -> lock != kept);
+  }
+
+  /** Tells future owners of notes that the holder of this version of the lock changes paths. */
+  static List<Command> changePaths(String session, long version) {
+    return under(session, List.of(EntryCommands.remove(PATHS_KEPT, version)));
   }
 
   /** The key of a reserved path. Contains a hash, because paths can be longer than keys. */
@@ -75,6 +95,7 @@ final class TreeCommands {
       }
     }
     commands.add(EntryCommands.remove(LOCK, version));
+    commands.add(EntryCommands.remove(PATHS_KEPT));
     return commands;
   }
 

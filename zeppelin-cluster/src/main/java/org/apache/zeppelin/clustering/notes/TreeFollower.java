@@ -110,10 +110,10 @@ public final class TreeFollower implements MetadataListener {
             "This server has not received all changes from the other servers. Try again in a"
                 + " moment");
       }
-      Optional<Entry> lock = metadata.local().get(TreeCommands.LOCK);
+      Optional<Long> lock = TreeCommands.changingPaths(metadata.local());
       if (lock.isPresent()) {
         // The holder of the lock has locked the path on the former owner, not on this server.
-        paths.lock(lock.get().getVersion(), List.of(noteId), 0);
+        paths.lock(lock.get(), List.of(noteId), 0);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -164,6 +164,10 @@ final class TreeLock {
     }
     HeldTreeLock done = current;
     current = null;
+    long heldMillis = done.heldMillis(nanoTicker.getAsLong());
+    if (heldMillis > waitMillis) {
+      LOGGER.warn("Tree of notes locked for long millis={}", heldMillis, new Throwable("holder"));
+    }
     try {
       tell(done);
     } finally {
@@ -184,7 +188,7 @@ final class TreeLock {
       Result result =
           Blocking.await(metadata.commit(TreeCommands.lock(servers.id(), session, version)));
       if (result.getCode() == ResultCode.OK) {
-        return follow(new HeldTreeLock(session, result.getIndex()));
+        return follow(new HeldTreeLock(session, result.getIndex(), nanoTicker.getAsLong()));
       }
       Optional<Entry> present = Optional.ofNullable(result.getCurrent());
       LockEntry holder = present.map(e -> e.getValue().getLock()).orElse(null);
@@ -231,7 +235,8 @@ final class TreeLock {
     return taken;
   }
 
-  private void awaitFollowed(long index) throws IOException, InterruptedException {
+  /** Waits until the tree has followed the log up to the index. */
+  void awaitFollowed(long index) throws IOException, InterruptedException {
     if (!follower.await(index)) {
       throw new IOException(
           "The list of notes cannot be changed now: this server has not received all changes from"

@@ -137,6 +137,22 @@ public class OwnerLocksTest extends NoteServers {
     TestNodes.await("writing is possible again", () -> writes(2));
   }
 
+  /** Most holders of the lock only compare or reload the tree, which can take long. */
+  @Test
+  public void aNewOwnerWritesUntilTheHolderOfTheLockChangesPaths() throws Exception {
+    trees.get(0).begin();
+    try {
+      trees.get(1).follower().claimed(NOTE, nodes.get(0).metadata.local().index());
+      assertTrue(writes(1));
+      trees.get(0).lockPaths(List.of(NOTE));
+      assertFalse(writes(1));
+      trees.get(0).lockPaths(List.of("another"));
+    } finally {
+      trees.get(0).end();
+    }
+    TestNodes.await("writing is possible again", () -> writes(1));
+  }
+
   @Test
   public void theChangeContinuesWhenTheOwnerHasCrashed() throws Exception {
     nodes.get(1).crash();
