@@ -33,13 +33,18 @@ final class Browser implements AutoCloseable {
   private final AtomicBoolean broken = new AtomicBoolean();
   private final Consumer<String> listener;
   private final WebSocket socket;
+  private final int server;
+  private final long pid;
 
   /**
    * @param listener gets each message as text, on a thread of the HTTP client; null to keep them
    */
-  private Browser(Api api, HttpClient http, String url, Consumer<String> listener)
+  private Browser(Api api, HttpClient http, int server, Consumer<String> listener)
       throws IOException {
     this.api = api;
+    this.server = server;
+    this.pid = api.servers().pid(server);
+    String url = api.servers().url(server);
     this.listener = listener == null ? this::keep : listener;
     try {
       this.socket =
@@ -64,7 +69,7 @@ final class Browser implements AutoCloseable {
       throws InterruptedException {
     Browser browser;
     try {
-      browser = new Browser(api, http, api.servers().url(server), null);
+      browser = new Browser(api, http, server, null);
     } catch (IOException e) {
       return null;
     }
@@ -85,7 +90,7 @@ final class Browser implements AutoCloseable {
    */
   static Browser listen(HttpClient http, Api api, int server, Consumer<String> listener)
       throws IOException {
-    return new Browser(api, http, api.servers().url(server), listener);
+    return new Browser(api, http, server, listener);
   }
 
   private void keep(String message) {
@@ -104,8 +109,9 @@ final class Browser implements AutoCloseable {
     return message.get("op").getAsString();
   }
 
+  /** Also checks the process, because the JDK's websocket can miss that its server was killed. */
   boolean broken() {
-    return broken.get();
+    return broken.get() || api.servers().pid(server) != pid;
   }
 
   /** Sends a message. Returns false if that fails; the message may have arrived nevertheless. */

@@ -205,7 +205,8 @@ final class Trial {
     cron.check(changes);
     runs.check(options.recovery, changes);
     served(runs, changes);
-    String disagreement = health.disagreement(AGREE_SECONDS);
+    // The log grows until the notes that the checks have opened are released.
+    String disagreement = health.disagreement(RELEASE_SECONDS + AGREE_SECONDS);
     if (!disagreement.isEmpty()) {
       findings.violation("at the end, all servers have the same metadata", disagreement);
     }
