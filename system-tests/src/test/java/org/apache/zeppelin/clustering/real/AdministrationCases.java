@@ -69,7 +69,10 @@ public class AdministrationCases {
     String before = cluster.run(1, "%sample pid").success();
     post("/restart", null);
     JsonObject next =
-        cluster.await("the next process", () -> cluster.process(3, SETTING), p -> p.has("pid"));
+        cluster.await(
+            "the next process",
+            () -> cluster.process(3, SETTING),
+            p -> p.get("state").getAsString().equals("RUNNING"));
     assertNotEquals(before, next.get("pid").getAsString());
     assertEquals(next.get("pid").getAsString(), cluster.run(1, "%sample pid").success());
   }

@@ -39,15 +39,6 @@ public class BadLuckCases {
     dir = SHARED.dir();
   }
 
-  private static void allOnline(int asked) throws Exception {
-    cluster.await(
-        "all servers online",
-        () -> cluster.servers(asked),
-        servers ->
-            servers.size() == SERVERS
-                && servers.stream().allMatch(s -> s.get("state").getAsString().equals("ONLINE")));
-  }
-
   private void kill(int server) throws Exception {
     cluster.script("kill", String.valueOf(server));
   }
@@ -78,7 +69,7 @@ public class BadLuckCases {
     for (int server = 1; server <= SERVERS; server++) {
       start(server);
     }
-    allOnline(1);
+    cluster.awaitOnline(SERVERS);
     String after =
         cluster
             .await(
@@ -123,7 +114,7 @@ public class BadLuckCases {
         () -> cluster.run(1, "%sample pid"),
         run -> run.code.equals("SUCCESS"));
     start(3);
-    allOnline(1);
+    cluster.awaitOnline(SERVERS);
   }
 
   @Test
@@ -154,13 +145,16 @@ public class BadLuckCases {
       assertTrue(
           "the rejected edit must not be in the note",
           notes.get(notes.size() - 1).toString().contains("%sample echo one"));
+      cluster.awaitOnline(SERVERS);
       browser.run(paragraph, "%sample echo three");
       browser.awaitStatus(paragraph, "FINISHED");
       assertTrue(cluster.paragraphOf(2, note, paragraph).toString().contains("echo three"));
     } finally {
       browser.close();
+      cluster.script("resume", "2");
+      cluster.script("resume", "3");
     }
-    allOnline(1);
+    cluster.awaitOnline(SERVERS);
   }
 
   @Test
@@ -177,7 +171,7 @@ public class BadLuckCases {
     kill(server);
     signal("CONT", orphan);
     start(server);
-    allOnline(server);
+    cluster.awaitOnline(SERVERS);
     cluster.await("the end of the orphan", this::launched, pids -> !pids.contains(orphan));
     cluster.await(
         "a successful run",
@@ -237,7 +231,7 @@ public class BadLuckCases {
     assertTrue(said, said.contains(log.getFileName().toString()));
     Files.write(log, sound);
     start(2);
-    allOnline(2);
+    cluster.awaitOnline(SERVERS);
   }
 
   private static int lastNonZero(byte[] bytes) {

@@ -135,7 +135,7 @@ public class ClientSessionCases {
       assertNull(session.getZeppelinClient().getSession(session.getSessionId()));
     } finally {
       cluster.script("start", String.valueOf(owner));
-      ann.await("server " + owner, () -> ann.raw(owner, "/version"), a -> a.startsWith("200"));
+      SHARED.awaitOnline();
     }
   }
 

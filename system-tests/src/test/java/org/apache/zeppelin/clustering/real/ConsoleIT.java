@@ -112,8 +112,11 @@ public class ConsoleIT {
       awaitText(browser, "It starts again at once");
       press(browser, "Restart sample");
       awaitNoQuestion(browser);
-      JsonObject next = ann.process(1, "sample");
-      assertEquals("RUNNING", next.get("state").getAsString());
+      JsonObject next =
+          ann.await(
+              "the next process",
+              () -> ann.process(1, "sample"),
+              p -> p.get("state").getAsString().equals("RUNNING"));
       assertNotEquals(process.get("pid"), next.get("pid"));
     }
   }

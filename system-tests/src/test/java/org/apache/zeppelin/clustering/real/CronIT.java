@@ -166,7 +166,8 @@ public class CronIT {
      * servers.
      */
     List<Firing> firings() throws IOException {
-      return said("Firing taken by this server note=" + id + " scheduled=(\\d+)");
+      // The next owner logs a firing again if the former one was lost before the run began.
+      return said("Firing taken by this server note=" + id + " scheduled=(\\d+)\\b(?! takenOver)");
     }
 
     private List<Firing> said(String line) throws IOException {
@@ -294,14 +295,15 @@ public class CronIT {
     ann.delete(1, "/notebook/" + removed.id);
     trashed.moveToTrash();
     taken.awaitAsManyRunsAsFirings();
-    removed.awaitAsManyRunsAsFirings();
     trashed.awaitAsManyRunsAsFirings();
     int takenRuns = taken.runs();
-    int removedRuns = removed.runs();
+    int removedFirings = removed.firings().size();
     int trashedRuns = trashed.runs();
     clock.awaitRuns(2);
     assertEquals(takenRuns, taken.runs());
-    assertEquals(removedRuns, removed.runs());
+    assertEquals(removedFirings, removed.firings().size());
+    // The removal cancels a run whose interpreter is still starting.
+    assertTrue(removed.runs() <= removedFirings);
     assertEquals(trashedRuns, trashed.runs());
 
     String end = "Schedule removed note=" + trashed.id;

@@ -65,6 +65,7 @@ public class LoginCases {
     }
     SHARED.awaitStatus(dan, 1, 200);
     SHARED.awaitStatus(bob, 1, 200);
+    SHARED.awaitOnline();
   }
 
   @Test

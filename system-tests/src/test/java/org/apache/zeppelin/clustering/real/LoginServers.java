@@ -53,6 +53,12 @@ final class LoginServers extends SharedServers {
     for (int server = 1; server <= SERVERS; server++) {
       awaitStatus(anybody, server, 200);
     }
+    awaitOnline();
+  }
+
+  /** Waits until all servers work. Call this after a fault. */
+  void awaitOnline() throws IOException, InterruptedException {
+    cluster().asSoonAsPossible(1, "dan", "summer").awaitOnline(SERVERS);
   }
 
   @Override

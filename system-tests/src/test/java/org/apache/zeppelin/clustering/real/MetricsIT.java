@@ -149,10 +149,10 @@ public class MetricsIT {
                 "an answer to " + query, () -> prometheus.query(query), any -> any.size() > 0);
         assertTrue(query, found.size() <= 2 * SERVERS);
       }
-      assertEquals(1, sum(prometheus, "zeppelin_cluster_leader"));
-      assertEquals(1, sum(prometheus, "zeppelin_cluster_owned_notes"));
-      assertTrue(sum(prometheus, "zeppelin_cluster_process_start_seconds_count") >= 1);
-      assertTrue(sum(prometheus, "zeppelin_cluster_forwarded_call_seconds_count") >= 2);
+      awaitSum(prometheus, "zeppelin_cluster_leader", "== 1");
+      awaitSum(prometheus, "zeppelin_cluster_owned_notes", "== 1");
+      awaitSum(prometheus, "zeppelin_cluster_process_start_seconds_count", ">= 1");
+      awaitSum(prometheus, "zeppelin_cluster_forwarded_call_seconds_count", ">= 2");
 
       String lost = "ZeppelinServerDown " + cluster.url(2).replace("http://localhost", "127.0.0.1");
       awaitNone(prometheus, lost, "ZeppelinNoFailureTolerated");
@@ -173,9 +173,14 @@ public class MetricsIT {
         alerts -> List.of(names).stream().noneMatch(alerts::contains));
   }
 
-  private static long sum(Prometheus prometheus, String metric) throws Exception {
-    JsonObject sample = prometheus.query("sum(" + metric + ")").get(0).getAsJsonObject();
-    return Math.round(sample.getAsJsonArray("value").get(1).getAsDouble());
+  /** Waits, because Prometheus drops the values of a server that answers one request late. */
+  private static void awaitSum(Prometheus prometheus, String metric, String condition)
+      throws Exception {
+    String query = "sum(%1$s) %2$s and count(%1$s) == %3$d";
+    cluster.await(
+        "sum of " + metric + " " + condition,
+        () -> prometheus.query(String.format(query, metric, condition, SERVERS)),
+        found -> found.size() == 1);
   }
 
   /** All queries of conf/monitoring/dashboard.json. */

@@ -75,6 +75,8 @@ public class RecoveryCases {
     String paragraph = cluster.paragraphIds(server, note).get(0);
     cluster.post(server, "/notebook/job/" + note + "/" + paragraph, Map.of());
     cluster.await("the run starts", () -> status(server, note, paragraph), "RUNNING"::equals);
+    // The next owner continues only a run whose status was saved.
+    cluster.await("the saved status", () -> stored(server, note), text -> text.contains("RUNNING"));
     return new String[] {note, paragraph};
   }
 

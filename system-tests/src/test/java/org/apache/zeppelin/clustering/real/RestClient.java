@@ -124,7 +124,8 @@ class RestClient {
    */
   HttpResponse<String> health(int server, String kind) throws IOException, InterruptedException {
     URI address = URI.create(url(server) + "/health/" + kind);
-    return http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+    HttpRequest request = HttpRequest.newBuilder(address).timeout(Duration.ofMinutes(1)).build();
+    return http.send(request, HttpResponse.BodyHandlers.ofString());
   }
 
   /** The id of the session that the logged-in user has at the server. */

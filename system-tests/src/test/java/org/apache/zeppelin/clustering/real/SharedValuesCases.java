@@ -131,6 +131,10 @@ public class SharedValuesCases {
           "server " + server + " releases the note",
           () -> cluster.log(owner),
           log -> log.contains("Note released note=" + note));
+      cluster.await(
+          "the note has no owner",
+          () -> cluster.get(1, "/cluster/notes").toString(),
+          owned -> !owned.contains(note));
       if (server == 1) {
         runIn(2, note, "%sample bind taste sour");
       }

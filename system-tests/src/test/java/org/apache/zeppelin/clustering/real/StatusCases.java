@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonArray;
@@ -89,9 +90,8 @@ public class StatusCases {
     status(1);
     cluster.script("kill", "2");
     cluster.script("kill", "3");
-    JsonObject status =
-        cluster.await("the loss", () -> status(1), s -> !s.get("majority").getAsBoolean());
-    assertEquals("error", level(status));
+    JsonObject status = cluster.await("the loss", () -> status(1), s -> level(s).equals("error"));
+    assertFalse(status.get("majority").getAsBoolean());
     assertEquals(SERVERS, status.getAsJsonArray("servers").size());
     long before = System.nanoTime();
     assertEquals("error", level(status(1)));

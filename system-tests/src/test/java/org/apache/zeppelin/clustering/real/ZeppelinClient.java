@@ -171,7 +171,9 @@ class ZeppelinClient extends RestClient {
     return objects;
   }
 
-  /** Waits until the cluster has this number of servers and all are online. */
+  /**
+   * Waits until the cluster has this number of servers, all are online, and each has a valid lease.
+   */
   void awaitSessions(int servers) throws IOException, InterruptedException {
     await(
         servers + " servers online",
@@ -179,6 +181,21 @@ class ZeppelinClient extends RestClient {
         members ->
             members.size() == servers
                 && members.stream().allMatch(s -> s.get("state").getAsString().equals("ONLINE")));
+    for (int server = 1; server <= servers; server++) {
+      awaitLease(server);
+    }
+  }
+
+  /** The session of a server stays in the metadata for some time after its lease has ended. */
+  private void awaitLease(int server) throws IOException, InterruptedException {
+    await(
+        "a valid lease of server " + server,
+        () -> health(server, "readiness"),
+        // These two reasons are reported only with a valid lease.
+        answer ->
+            answer.statusCode() == 200
+                || answer.body().contains("is being drained")
+                || answer.body().contains("The storage of notes is not ready"));
   }
 
   /** Waits until the readiness check of the server answers with this status and text. */
