@@ -7,7 +7,9 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,8 +111,11 @@ public class RecoveryCases {
           files
               .filter(f -> f.getFileName().toString().endsWith("_" + note + ".zpln"))
               .findFirst()
-              .orElseThrow();
+              // In a shared storage, Zeppelin deletes the file before it renames the new one.
+              .orElseThrow(() -> new NoSuchFileException(note));
       return Files.readString(file);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 

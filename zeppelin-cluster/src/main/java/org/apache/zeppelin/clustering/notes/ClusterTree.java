@@ -175,7 +175,7 @@ public final class ClusterTree implements AutoCloseable {
     }
   }
 
-  /** Makes future owners lock paths themselves. Returns when this server knows all other owners. */
+  /** Makes future owners lock paths themselves. Returns when earlier claims are applied here. */
   private void announcePathChange() throws IOException, InterruptedException {
     if (TreeCommands.changingPaths(metadata.local()).equals(Optional.of(lock.version()))) {
       return;

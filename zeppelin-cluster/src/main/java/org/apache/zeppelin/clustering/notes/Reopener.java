@@ -107,6 +107,9 @@ final class Reopener implements SessionListener {
   }
 
   private void renew(String opened) {
+    if (session.get().filter(present -> !present.equals(opened)).isPresent()) {
+      return;
+    }
     for (View view : views.before(opened)) {
       view.noteId()
           .filter(this::ready)

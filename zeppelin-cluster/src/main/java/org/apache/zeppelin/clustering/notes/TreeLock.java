@@ -166,7 +166,10 @@ final class TreeLock {
     current = null;
     long heldMillis = done.heldMillis(nanoTicker.getAsLong());
     if (heldMillis > waitMillis) {
-      LOGGER.warn("Tree of notes locked for long millis={}", heldMillis, new Throwable("holder"));
+      LOGGER.warn(
+          "Lock of the tree of notes held too long after={}ms",
+          heldMillis,
+          new Throwable("holder"));
     }
     try {
       tell(done);

@@ -223,7 +223,7 @@ final class ServerSession implements AutoCloseable {
             noticeLapse();
             knownReport = reply.isSetReport() ? reply.getReport() : NO_REPORT;
             if (knownReport == NO_REPORT || lapsed) {
-              // A new leader has no report yet, and a late answer does not renew the lease.
+              // Send the next heartbeat at once: the leader has no report, or its answer was late.
               nextTryNanos = nanoTicker.getAsLong();
             }
           } else {

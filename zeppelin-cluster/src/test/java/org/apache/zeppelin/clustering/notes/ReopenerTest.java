@@ -34,7 +34,8 @@ public class ReopenerTest {
   private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
   private final Views views = new Views(visit -> {});
   private final Reopener reopener =
-      new Reopener("me", () -> Optional.of("session"), owners, notes, views, now::add, timer);
+      new Reopener("me", () -> Optional.of(this.session), owners, notes, views, now::add, timer);
+  private String session = "session";
   private long index;
 
   @Before
@@ -55,7 +56,7 @@ public class ReopenerTest {
 
   private void looksAt(String noteId, String server) {
     View view = views.of(browser);
-    view.looksAt(noteId, view.visit(server, "session", noteId));
+    view.looksAt(noteId, view.visit(server, session, noteId));
   }
 
   private void runAll() {
@@ -122,7 +123,15 @@ public class ReopenerTest {
 
   @Test
   public void aNoteIsOpenedAgainInANewSessionWhenLoginsCanBeChecked() {
+    session = "next";
     assertRetried(() -> reopener.onSessionOpened("next"));
+  }
+
+  @Test
+  public void aRetryForAnEndedSessionOpensNoNote() {
+    reopener.onSessionOpened("ended");
+    runAll();
+    verify(browser, never()).reopen(any());
   }
 
   @Test
@@ -142,7 +151,11 @@ public class ReopenerTest {
   private void assertRetried(Runnable event) {
     when(browser.reopen("note"))
         .thenThrow(new MetadataException("Logins cannot be checked"))
-        .thenReturn(true);
+        .thenAnswer(
+            call -> {
+              looksAt("note", "next");
+              return true;
+            });
     event.run();
     runAll();
     later.remove().run();

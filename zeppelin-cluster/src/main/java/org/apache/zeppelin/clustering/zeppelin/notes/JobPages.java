@@ -165,7 +165,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
     return services.settings().interpreters().callTimeoutMillis();
   }
 
-  /** Reads only the user's own notes, so that no user can make a server read the whole storage. */
+  /** Reads only the notes that the user may see on the page. */
   private List<JsonObject> ofNobody(Set<String> names) throws IOException {
     Map<String, String> paths = new LinkedHashMap<>(Map.copyOf(notes.getNotesInfo()));
     paths.keySet().removeIf(noteId -> owners.known(noteId).isPresent());
