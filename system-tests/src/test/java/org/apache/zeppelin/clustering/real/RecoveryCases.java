@@ -78,7 +78,7 @@ public class RecoveryCases {
     cluster.post(server, "/notebook/job/" + note + "/" + paragraph, Map.of());
     cluster.await("the run starts", () -> status(server, note, paragraph), "RUNNING"::equals);
     // The next owner continues only a run whose status was saved.
-    cluster.await("the saved status", () -> stored(server, note), text -> text.contains("RUNNING"));
+    cluster.await("the saved status", () -> stored(server, note), json -> json.contains("RUNNING"));
     return new String[] {note, paragraph};
   }
 
