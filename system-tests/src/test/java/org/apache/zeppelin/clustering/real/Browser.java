@@ -154,7 +154,7 @@ public final class Browser implements AutoCloseable {
    * Returns the statuses of the paragraph since its first update. If there are many updates, the
    * server may send the whole note instead of single paragraphs.
    */
-  private List<String> statuses(String paragraphId) {
+  List<String> statuses(String paragraphId) {
     List<String> statuses = new ArrayList<>();
     for (JsonObject message : heard) {
       String op = message.get("op").getAsString();

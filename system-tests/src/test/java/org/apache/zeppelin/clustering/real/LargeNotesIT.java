@@ -243,6 +243,11 @@ public class LargeNotesIT {
       int reader = owner % SERVERS + 1;
       try (Browser browser = Browser.open(cluster, reader, noteId)) {
         browser.run(paragraphId, "%sample echo " + html);
+        // In two steps, because each can take 30 s on a busy machine.
+        cluster.await(
+            "the begin of the run",
+            () -> browser.statuses(paragraphId),
+            statuses -> statuses.contains("RUNNING") || statuses.contains("FINISHED"));
         browser.awaitStatus(paragraphId, "FINISHED");
       }
       for (int server = 1; server <= SERVERS; server++) {

@@ -57,7 +57,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   private RealCluster(
       Path dir, int port, Map<Integer, String> cookies, Map<String, String> environment) {
-    super(port, cookies);
+    super(port, cookies, () -> LogExcerpts.of(dir));
     this.environment = Map.copyOf(environment);
     this.dir = dir;
   }

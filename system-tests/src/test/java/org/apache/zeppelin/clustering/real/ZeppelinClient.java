@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Uses notes, interpreter settings and the lists of the cluster through REST. */
@@ -21,8 +22,14 @@ class ZeppelinClient extends RestClient {
   private static final long FIRST_POLL_MILLIS = 25;
   private static final long LAST_POLL_MILLIS = 200;
 
-  ZeppelinClient(int port, Map<Integer, String> cookies) {
+  private final Supplier<String> logs;
+
+  /**
+   * @param logs lines of the servers' logs, for the messages of failed tests
+   */
+  ZeppelinClient(int port, Map<Integer, String> cookies, Supplier<String> logs) {
     super(port, cookies);
+    this.logs = logs;
   }
 
   /** Creates a note with the paragraphs and returns its id. */
@@ -60,7 +67,7 @@ class ZeppelinClient extends RestClient {
     JsonElement answer = post(server, "/notebook/run/" + noteId + "/" + paragraphId, null);
     if (answer == null) {
       // Zeppelin returns no body if the run has no result because its process was lost.
-      return new Outcome("ERROR", "");
+      return new Outcome("ERROR", "", logs);
     }
     JsonObject body = answer.getAsJsonObject();
     StringBuilder text = new StringBuilder();
@@ -69,7 +76,7 @@ class ZeppelinClient extends RestClient {
         text.append(message.getAsJsonObject().get("data").getAsString());
       }
     }
-    return new Outcome(body.get("code").getAsString(), text.toString());
+    return new Outcome(body.get("code").getAsString(), text.toString(), logs);
   }
 
   /** The ids of the paragraphs in the note, as the server returns them. */
@@ -234,7 +241,7 @@ class ZeppelinClient extends RestClient {
       TimeUnit.MILLISECONDS.sleep(pause);
       pause = Math.min(2 * pause, LAST_POLL_MILLIS);
     }
-    throw new AssertionError(what + ": timed out; last answer: " + answer, error);
+    throw new AssertionError(what + ": timed out; last answer: " + answer + logs.get(), error);
   }
 
   interface Question<T> {
@@ -245,8 +252,10 @@ class ZeppelinClient extends RestClient {
   static final class Outcome {
     final String code;
     final String text;
+    private final Supplier<String> logs;
 
-    Outcome(String code, String text) {
+    private Outcome(String code, String text, Supplier<String> logs) {
+      this.logs = logs;
       this.code = code;
       this.text = text;
     }
@@ -254,7 +263,7 @@ class ZeppelinClient extends RestClient {
     /** The trimmed output. Fails if the run did not succeed. */
     String success() {
       if (!code.equals("SUCCESS")) {
-        throw new AssertionError("the run did not succeed: " + this);
+        throw new AssertionError("the run did not succeed: " + this + logs.get());
       }
       return text.trim();
     }
