@@ -97,7 +97,7 @@ public final class Permissions {
 
   /**
    * Prepares the calling thread to read the permissions of many notes. Until {@link #endListing} it
-   * sees one state, which is not older than this call. Calls can be nested.
+   * reads this server's replica, which is not older than this call. Calls can be nested.
    *
    * @throws IOException if this server cannot read the permissions; the message is for the user
    */
@@ -237,7 +237,10 @@ public final class Permissions {
     Permission from(Optional<Permission> present) throws IOException;
   }
 
-  /** One state of the permissions, for many notes. Used by one thread. */
+  /**
+   * The permissions of many notes, after one request to the leader. Follows this server's replica,
+   * because the names of the listed notes do so too. Used by one thread.
+   */
   private final class Listing {
     private final Map<String, Optional<Permission>> seen = new HashMap<>();
     private MetadataView view;
@@ -253,6 +256,11 @@ public final class Permissions {
 
     private Optional<Permission> of(String noteId) {
       look();
+      MetadataView present = metadata.local();
+      if (present.index() != view.index()) {
+        view = present;
+        seen.clear();
+      }
       return seen.computeIfAbsent(noteId, id -> view.read(Keys.permission(id), Permissions::read));
     }
   }

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -58,6 +59,22 @@ public class PermissionsTest extends PermissionServers {
       } finally {
         lister.endListing();
       }
+    }
+  }
+
+  /** Otherwise, a slow listing would show the name that a note got after it became private. */
+  @Test
+  public void aListingContainsChangesThatWereAppliedDuringIt() throws Exception {
+    make(0, "n", Permission.PUBLIC);
+    Permissions lister = permissions.get(1);
+    lister.beginListing();
+    try {
+      assertEquals(Optional.of(Permission.PUBLIC), lister.of("n"));
+      permissions.get(0).change("n", p -> ANNS);
+      nodes.get(1).metadata.get(Keys.permission("n")).get();
+      assertEquals(Optional.of(ANNS), lister.of("n"));
+    } finally {
+      lister.endListing();
     }
   }
 
