@@ -15,11 +15,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints the generated part of docs/command-line.md. */
-@Command(
-    name = "manual",
-    hidden = true,
-    description = "Prints the commands as Markdown, for docs/command-line.md.")
+/** Prints the help of all commands as one Markdown page. */
+@Command(name = "manual", hidden = true, description = "Prints the commands as Markdown.")
 final class ManualCommand implements Callable<Integer> {
 
   static final String TITLE = "## Exit status";

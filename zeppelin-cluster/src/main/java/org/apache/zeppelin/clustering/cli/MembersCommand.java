@@ -18,10 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Prints the page docs/zeppelin-members.md, which lists every member of Zeppelin that the module
- * uses.
- */
+/** Prints a Markdown page that lists every member of Zeppelin that the module uses. */
 @Command(
     name = "members",
     mixinStandardHelpOptions = true,

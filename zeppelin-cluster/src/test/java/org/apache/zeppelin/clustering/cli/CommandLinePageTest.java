@@ -2,31 +2,67 @@
 package org.apache.zeppelin.clustering.cli;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** Compares docs/command-line.md with the commands. */
+/** Checks the help that the commands print. It is the only reference of their arguments. */
 public class CommandLinePageTest {
 
-  /** Maven sets the directory of the module. */
-  private static final Path PAGE =
-      Path.of(System.getProperty("basedir", "zeppelin-cluster"), "..", "docs", "command-line.md");
+  private static String print(String... arguments) {
+    StringWriter out = new StringWriter();
+    assertEquals(0, Main.commandLine().setOut(new PrintWriter(out)).execute(arguments));
+    return out.toString();
+  }
+
+  private static List<CommandSpec> commands() {
+    List<CommandSpec> commands =
+        Main.commandLine().getSubcommands().values().stream()
+            .map(CommandLine::getCommandSpec)
+            .filter(command -> !command.usageMessage().hidden())
+            .collect(Collectors.toList());
+    assertTrue(commands.size() > 20);
+    return commands;
+  }
+
+  /** Ignores white space, because the help wraps its lines. */
+  private static void assertContains(String text, String... words) {
+    String part = String.join("", words).replaceAll("\\s", "");
+    assertFalse("A description is empty in " + text, part.isEmpty());
+    assertTrue(part + " is not in " + text, text.replaceAll("\\s", "").contains(part));
+  }
 
   @Test
-  public void pageDescribesAllCommands() throws Exception {
-    StringWriter out = new StringWriter();
-    assertEquals(0, Main.commandLine().setOut(new PrintWriter(out)).execute("manual"));
-    String page = Files.readString(PAGE);
-    assertTrue(page.contains(ManualCommand.TITLE));
-    assertEquals(
-        "docs/command-line.md is outdated: replace its end by the output of 'java -jar"
-            + " zeppelin-cluster.jar manual'",
-        out.toString(),
-        page.substring(page.indexOf(ManualCommand.TITLE)));
+  public void manualDescribesAllCommands() {
+    String manual = print("manual");
+    assertTrue(manual, manual.startsWith(ManualCommand.TITLE));
+    assertContains(manual, "| 3 | no server answers |");
+    assertContains(manual, "| `--login FILE` |");
+    assertContains(manual, "### move PROCESS SERVER");
+    assertContains(manual, "| `--wait` | wait until the server has no work left |");
+    for (CommandSpec command : commands()) {
+      assertContains(manual, "### " + command.name());
+      assertContains(manual, command.usageMessage().description());
+    }
+  }
+
+  @Test
+  public void helpOfEveryCommandDescribesItsArguments() {
+    for (CommandSpec command : commands()) {
+      String help = print(command.name(), "--help");
+      assertContains(help, command.usageMessage().description());
+      command.args().forEach(argument -> assertContains(help, argument.description()));
+      for (OptionSpec option : command.options()) {
+        assertContains(help, option.longestName());
+      }
+    }
   }
 }

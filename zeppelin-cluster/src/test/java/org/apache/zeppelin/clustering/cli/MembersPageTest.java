@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +32,6 @@ import org.junit.rules.TemporaryFolder;
  */
 public class MembersPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "zeppelin-members.md");
   private static final String VERSION = "0.10.0";
   private static final String ALL =
       ".*Zeppelin 0\\.10\\.0 \\(0\\.10 line\\) has all members: \\d+.*";
@@ -92,10 +92,10 @@ public class MembersPageTest {
   }
 
   /** Reads the column of the tested release from a page. The keys are class and member. */
-  private static TreeMap<String, String> column(List<String> page) {
+  private static TreeMap<String, String> column(String page) {
     TreeMap<String, String> states = new TreeMap<>();
     int column = -1;
-    for (String line : page) {
+    for (String line : page.split("\\R")) {
       List<String> cells = List.of(line.split("\\|", -1));
       if (line.startsWith("| class ")) {
         column = cells.stream().map(String::trim).collect(Collectors.toList()).indexOf(VERSION);
@@ -110,19 +110,26 @@ public class MembersPageTest {
   }
 
   @Test
-  public void membersPageIsUpToDate() throws Exception {
+  public void membersPrintsTheHooksAndCallsOfTheModule() throws Exception {
     assertEquals(err.toString(), 0, run("members", home().toString()));
-    TreeMap<String, String> now = column(out.toString().lines().collect(Collectors.toList()));
-    assertTrue(now.toString(), now.size() > 100);
-    assertEquals(
-        "docs/zeppelin-members.md is outdated: run the command in its first paragraph",
-        now,
-        column(Files.readAllLines(PAGE)));
+    String page = out.toString();
+    int calls = page.indexOf("## What the module calls, reads or extends");
+    assertTrue(page, calls > 0);
+
+    TreeMap<String, String> hooks = column(page.substring(0, calls));
+    assertEquals("yes", hooks.get("`server.ZeppelinServer` `main(String[])`"));
+    assertEquals("yes", hooks.get("`notebook.Notebook` `recoveryIfNecessary()`"));
+    assertFalse(hooks.containsKey("`server.RestApiApplication` `getClasses()`"));
+
+    TreeMap<String, String> called = column(page.substring(calls));
+    assertTrue(called.toString(), called.size() > 100);
+    assertEquals("yes", called.get("`notebook.Note` `getId()`"));
   }
 
   @Test
-  public void membersPageHasNoMissingMember() throws Exception {
-    assertFalse(Files.readString(PAGE).contains("MISSING"));
+  public void membersFindsNoMissingMember() throws Exception {
+    assertEquals(err.toString(), 0, run("members", home().toString()));
+    assertEquals(Set.of("yes"), Set.copyOf(column(out.toString()).values()));
   }
 
   @Test
