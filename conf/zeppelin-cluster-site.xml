@@ -4,8 +4,8 @@
   All settings of zeppelin-cluster, with their defaults. To change one, copy it to Zeppelin's
   conf/zeppelin-site.xml, or use install.sh.
 
-  Only zeppelin.cluster.addr is required. Without it, Zeppelin runs as if the module were not
-  installed.
+  zeppelin.cluster.addr is required. Without it, Zeppelin runs as if the module were not installed.
+  A server that other machines can reach also needs a secret or certificates.
 
   Settings marked "Per server" can have a different value on each server. All other settings must
   have the same value on all servers.
@@ -55,9 +55,9 @@
   <property>
     <name>zeppelin.cluster.dir</name>
     <value>cluster</value>
-    <description>Per server: the directory of the replicated metadata (log and snapshots). A
-      relative path starts at Zeppelin's home. Do not delete it, except as docs/operations.md
-      describes.</description>
+    <description>Per server: the directory of the replicated metadata and, unless the servers share
+      a storage, of all notes and their revisions. A relative path starts at Zeppelin's home. Do not
+      delete it. docs/storage.md describes backup and recovery.</description>
   </property>
   <property>
     <name>zeppelin.cluster.labels</name>

@@ -57,7 +57,7 @@ say_data() {
   local data=cluster text outdated
   outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
   outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
-  outdated+=" 'Back to a plain Zeppelin' in docs/operations.md"
+  outdated+=" 'Back to a plain Zeppelin' in docs/storage.md"
   text=$(grep -s "' # zeppelin\.cluster\.dir\$" "$ours") || true
   if [[ $text =~ =\'(.*)\'\ # ]]; then
     data=${BASH_REMATCH[1]//"'\\''"/"'"}

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Backups of notes that the servers keep on their own disks. Follows the steps of "Backup and
- * restore of notes" in docs/operations.md.
+ * restore of notes" in docs/storage.md.
  */
 final class NoteBackups {
 

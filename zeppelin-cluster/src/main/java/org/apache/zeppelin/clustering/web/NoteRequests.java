@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.access.Right;
 
 /**
  * Finds the note of a call to Zeppelin's REST API and the right that the call needs.
- * docs/operations.md has the full list.
+ * docs/design/operations-table.md has the full list.
  */
 public final class NoteRequests {
 

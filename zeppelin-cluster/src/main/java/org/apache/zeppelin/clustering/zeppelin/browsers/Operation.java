@@ -14,8 +14,8 @@ import org.apache.zeppelin.clustering.access.Right;
 
 /**
  * An operation that browsers may send, with the notes that it refers to and the right that it
- * needs. An operation that is not in the table below is refused. docs/operations.md gives the
- * reasons. Immutable.
+ * needs. An operation that is not in the table below is refused. docs/design/operations-table.md
+ * gives the reasons. Immutable.
  */
 final class Operation {
 

@@ -69,7 +69,7 @@ public class EmptiedDiskTest {
     }
   }
 
-  /** The repair that docs/operations.md describes. */
+  /** The repair that docs/storage.md describes. */
   @Test
   public void anEmptiedServerOfTwoIsRestoredFromACopyOfTheOther() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 2)) {

@@ -19,7 +19,7 @@ import org.apache.zeppelin.common.Message;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Compares the table of websocket operations in {@code docs/operations.md} with the code. */
+/** Compares the websocket operations in {@code docs/design/operations-table.md} with the code. */
 public class OperationsPageTest {
 
   /** Operations of later releases. The tests run with the classes of 0.10. */
@@ -31,7 +31,7 @@ public class OperationsPageTest {
 
   @Before
   public void read() throws IOException {
-    page = Files.readString(Path.of("..", "docs", "operations.md"));
+    page = Files.readString(Path.of("..", "docs", "design", "operations-table.md"));
     for (String line : page.split("\n")) {
       String[] cells = line.split("\\|");
       // The first release can follow in parentheses.
