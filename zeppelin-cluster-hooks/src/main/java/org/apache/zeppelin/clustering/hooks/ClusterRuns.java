@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import org.apache.thrift.TException;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -10,6 +11,7 @@ import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -60,6 +62,21 @@ public interface ClusterRuns {
    * twice.
    */
   void sends(RemoteInterpreterContext context);
+
+  /**
+   * Called when a process has answered the request to run a paragraph. Blocks if the run has not
+   * ended yet.
+   *
+   * @param client the connection that has carried the request
+   * @return the answer to use
+   */
+  RemoteInterpreterResult finalAnswer(
+      RemoteInterpreterService.Client client,
+      String sessionId,
+      String className,
+      RemoteInterpreterContext context,
+      RemoteInterpreterResult answer)
+      throws TException;
 
   /**
    * Called when the interpreter has answered or the call has failed.

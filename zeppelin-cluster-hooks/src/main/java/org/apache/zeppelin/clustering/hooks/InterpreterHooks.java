@@ -76,6 +76,16 @@ final class InterpreterHooks {
             .in(INTERPRETER)
             .method("convert", "org.apache.zeppelin.interpreter.InterpreterContext")
             .advice("RemoteInterpreterHooks$Send"));
+    hooks.add(
+        Hook.forPurpose("count no job as ended while it starts")
+            .in("scheduler.Job")
+            .method("isTerminated", new String[0])
+            .advice("SchedulerHooks$Terminated"));
+    hooks.add(
+        Hook.forPurpose("wait for the result of a run that its process has answered too early")
+            .in("interpreter.thrift.RemoteInterpreterService$Client")
+            .method("interpret")
+            .advice("RemoteInterpreterHooks$Answer"));
     for (String conf : List.of("ConfInterpreter", "SessionConfInterpreter")) {
       hooks.add(
           Hook.forPurpose("have what a %conf paragraph sets count on every server (" + conf + ")")

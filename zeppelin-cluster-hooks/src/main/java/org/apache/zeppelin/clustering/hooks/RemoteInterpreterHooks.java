@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.Properties;
 import net.bytebuddy.asm.Advice;
+import org.apache.thrift.TException;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -12,6 +13,7 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 
 /** Advice for {@code RemoteInterpreter}: calls from a server to an interpreter process. */
@@ -66,6 +68,25 @@ final class RemoteInterpreterHooks {
           result = better;
           failure = null;
         }
+      }
+    }
+  }
+
+  /** {@code RemoteInterpreterService.Client}: the answer of a process to a run. */
+  static final class Answer {
+    private Answer() {}
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.This RemoteInterpreterService.Client client,
+        @Advice.Argument(0) String sessionId,
+        @Advice.Argument(1) String className,
+        @Advice.Argument(3) RemoteInterpreterContext context,
+        @Advice.Return(readOnly = false) RemoteInterpreterResult result)
+        throws TException {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        result = cluster.runs().finalAnswer(client, sessionId, className, context, result);
       }
     }
   }

@@ -10,6 +10,23 @@ final class SchedulerHooks {
   private SchedulerHooks() {}
 
   /**
+   * Zeppelin reads the status three times, and takes a job for ended that starts between two
+   * readings (0.10.0 to 0.12.1). This advice uses no class of the module, because a build with
+   * {@code -Pcluster} also puts it into interpreter processes.
+   */
+  static final class Terminated {
+    private Terminated() {}
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.This Job<?> job, @Advice.Return(readOnly = false) boolean terminated) {
+      if (terminated) {
+        Job.Status status = job.getStatus();
+        terminated = !(status.isReady() || status.isPending() || status.isRunning());
+      }
+    }
+  }
+
+  /**
    * Prevents an ended paragraph from staying RUNNING. Zeppelin sets RUNNING when the process
    * reports it, even if the run has ended meanwhile (0.10.0 to 0.12.1). The end of a run is set
    * under the lock of the job, so RUNNING is set under this lock too.

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -126,10 +128,42 @@ final class ParagraphRuns implements ClusterRuns {
               + " note={}",
           context.getParagraphId(),
           context.getNoteId());
-      Map<String, String> properties = new HashMap<>(context.getLocalProperties());
-      properties.put(CurrentParagraph.RECOVER, "true");
-      context.setLocalProperties(properties);
+      askForResultOnly(context);
     }
+  }
+
+  /** Changes a request to run a paragraph into one that waits for its existing run. */
+  private static void askForResultOnly(RemoteInterpreterContext context) {
+    Map<String, String> properties = new HashMap<>(context.getLocalProperties());
+    properties.put(CurrentParagraph.RECOVER, "true");
+    context.setLocalProperties(properties);
+  }
+
+  /**
+   * A process has no hooks, so its {@code Job.isTerminated} can be true for a job that is starting.
+   * It then answers without a result. A job starts once, so the second answer is final. For a job
+   * that was cancelled in the queue, it equals the first.
+   */
+  @Override
+  public RemoteInterpreterResult finalAnswer(
+      Client client,
+      String sessionId,
+      String className,
+      RemoteInterpreterContext context,
+      RemoteInterpreterResult answer)
+      throws TException {
+    if (!InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
+        || answer.getMsgSize() > 0) {
+      return answer;
+    }
+    LOGGER.info(
+        "Run answered without a result, asking its process again paragraph={} note={}",
+        context.getParagraphId(),
+        context.getNoteId());
+    askForResultOnly(context);
+    // Not client.interpret, which would call this method again.
+    client.send_interpret(sessionId, className, "", context);
+    return client.recv_interpret();
   }
 
   /** Removes the user's ticket, because anyone who reads it can act as the user on every server. */

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
@@ -51,12 +52,16 @@ public class SchedulerHooksTest {
     runner = Class.forName(RemoteScheduler.class.getName() + "$JobRunner");
     ByteBuddyAgent.install();
     reloading = ClassReloadingStrategy.fromInstalledAgent();
-    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(runner.getClassLoader());
-    new Weaving(files)
-        .apply(new ByteBuddy().redefine(runner, files), TypeDescription.ForLoadedType.of(runner))
-        .make()
-        .load(runner.getClassLoader(), reloading);
+    weave(runner);
     present = new PresentCluster(mock(Cluster.class));
+  }
+
+  private void weave(Class<?> type) {
+    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(type.getClassLoader());
+    new Weaving(files)
+        .apply(new ByteBuddy().redefine(type, files), TypeDescription.ForLoadedType.of(type))
+        .make()
+        .load(type.getClassLoader(), reloading);
   }
 
   @After
@@ -148,6 +153,31 @@ public class SchedulerHooksTest {
     scheduler.runJobInScheduler(job);
     assertEquals(Job.Status.RUNNING, job.getStatus());
     submitted.countDown();
+  }
+
+  @Test
+  public void jobThatStartsIsNotTerminated() throws Exception {
+    Job<?> job = new TestJob(() -> {}, status -> {});
+    Job.Status pending = mock(Job.Status.class);
+    when(pending.isPending()).thenReturn(true);
+    when(pending.isRunning())
+        .thenAnswer(
+            call -> {
+              job.setStatusWithoutNotification(Job.Status.RUNNING);
+              return false;
+            });
+    job.setStatusWithoutNotification(pending);
+    assertTrue("the race of Zeppelin", job.isTerminated());
+
+    weave(Job.class);
+    try {
+      job.setStatusWithoutNotification(pending);
+      assertFalse(job.isTerminated());
+      job.setStatusWithoutNotification(Job.Status.FINISHED);
+      assertTrue(job.isTerminated());
+    } finally {
+      reloading.reset(Job.class);
+    }
   }
 
   /** Records each status after its listener has returned. */
