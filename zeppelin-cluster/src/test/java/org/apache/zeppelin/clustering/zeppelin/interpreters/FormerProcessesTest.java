@@ -85,10 +85,16 @@ public class FormerProcessesTest {
   @After
   public void end() throws Exception {
     for (Process process : started) {
-      process.destroyForcibly().waitFor();
+      awaitEnd(process.destroyForcibly());
     }
     events.stop();
-    serving.join();
+    Await.until("the event server has stopped", () -> !serving.isAlive());
+  }
+
+  /** Returns the exit status. */
+  private static int awaitEnd(Process process) throws Exception {
+    Await.until("process " + process.pid() + " has ended", () -> !process.isAlive());
+    return process.exitValue();
   }
 
   private Process start(String... command) throws IOException {
@@ -131,7 +137,7 @@ public class FormerProcessesTest {
    * accept a call.
    */
   private void pause(Process process) throws Exception {
-    assertEquals(0, start("kill", "-STOP", String.valueOf(process.pid())).waitFor());
+    assertEquals(0, awaitEnd(start("kill", "-STOP", String.valueOf(process.pid()))));
     Path threads = Path.of("/proc", String.valueOf(process.pid()), "task");
     Await.until("all threads of the process have stopped", () -> isPaused(threads));
   }
@@ -164,7 +170,7 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     Process process = interpreter(port);
     former.end(entry(HOST, port, process.pid()));
-    process.waitFor();
+    awaitEnd(process);
     assertFalse(former.answers(entry(HOST, port, 0)));
   }
 
@@ -175,7 +181,7 @@ public class FormerProcessesTest {
     Process process = interpreter(port);
     pause(process);
     former.end(entry(HOST, port, process.pid()));
-    process.waitFor();
+    assertEquals("ended by SIGKILL", 128 + 9, awaitEnd(process));
   }
 
   @Category(Slow.class)
@@ -316,7 +322,7 @@ public class FormerProcessesTest {
 
       int formerPort = eventPort;
       events.stop();
-      serving.join();
+      Await.until("the event server has stopped", () -> !serving.isAlive());
       serveEvents();
       assertNotEquals(formerPort, eventPort);
       for (int time = 0; time < 2; time++) {
