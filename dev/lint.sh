@@ -1,0 +1,126 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs the linters on the files that are newer than the rule that requires them.
+
+set -euo pipefail
+
+# The files of this commit are exempt.
+exempt=59e6c84c
+
+usage() {
+  cat <<USAGE
+usage: dev/lint.sh
+
+Checks the files that commit $exempt does not have, committed or not, in the git checkout of the
+current directory. Run 'mvn -DskipTests package' first.
+
+  Checkstyle    Java files, tests included; dev/lint/checkstyle.xml has the rules
+  Error Prone   Java files in src/main; its warnings count as errors
+  shellcheck    shell scripts
+
+Files that .gitattributes marks as generated are left out. Ends with status 1 if a check fails.
+USAGE
+}
+
+# shellcheck source=dev/common.sh
+source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
+
+case ${1:-} in
+  '') ;;
+  -h | --help)
+    usage
+    exit 0
+    ;;
+  *) fail "unknown option '$1': see 'dev/lint.sh --help'" ;;
+esac
+
+bin=${JAVA_HOME:+$JAVA_HOME/bin/}
+quick=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+tools=$root/dev/lint/target/classpath.txt
+
+# Prints the new files, each followed by a zero byte.
+new_files() {
+  LC_ALL=C comm -z -23 \
+    <(git ls-files -z --cached --others --exclude-standard -- . ':(exclude,attr:linguist-generated=true)' |
+      LC_ALL=C sort -z -u) \
+    <(git ls-tree -z -r --name-only "$exempt" | LC_ALL=C sort -z)
+}
+
+is_script() {
+  [[ $1 == *.sh ]] || grep -qE '^#!.*[/ ](ba)?sh$' < <(head -n 1 -- "$1")
+}
+
+checkstyle() {
+  "${bin}java" "${quick[@]}" -cp "$(<"$tools")" com.puppycrawl.tools.checkstyle.Main \
+    -c "$root/dev/lint/checkstyle.xml" "$@"
+}
+
+# Compiles the files once more, against the classes that the build has left in their modules.
+error_prone() {
+  local file module class_path='' options=() package out status=0
+  local -A modules=()
+  for file in "$@"; do
+    modules[${file%%/src/main/*}]=1
+  done
+  for module in "${!modules[@]}"; do
+    [[ -f $module/target/classpath.txt ]] ||
+      fail "$module is not built: run 'mvn -DskipTests package'"
+    class_path+=$module/target/classes:
+  done
+  for module in "${!modules[@]}"; do
+    class_path+=$(<"$module/target/classpath.txt"):
+  done
+  for package in api code comp file main model parser processing tree util; do
+    options+=("-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED")
+  done
+  out=$(mktemp -d)
+  # The Javadoc of a constructor may consist of its parameters (MissingSummary).
+  "${bin}javac" "${quick[@]/#/-J}" "${options[@]}" --release 11 -encoding UTF-8 -Werror \
+    -Xlint:-classfile -proc:none -implicit:none -d "$out" -cp "${class_path%:}" \
+    -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
+    -processorpath "$(<"$tools")" '-Xplugin:ErrorProne -Xep:MissingSummary:OFF' "$@" || status=$?
+  rm -rf -- "$out"
+  return "$status"
+}
+
+shell_check() {
+  command -v shellcheck >/dev/null || fail "shellcheck is not on the PATH: install it"
+  shellcheck --external-sources "$@"
+}
+
+# check NAME FUNCTION FILE...
+failed=false
+check() {
+  local name=$1 run=$2
+  shift 2
+  if (($# == 0)) || "$run" "$@"; then
+    say "$name passed, files: $#"
+  else
+    say "$name FAILED, files: $#"
+    failed=true
+  fi
+}
+
+cd "$(git rev-parse --show-toplevel)"
+git cat-file -e "$exempt^{commit}" 2>/dev/null ||
+  fail "this clone does not have commit $exempt: run 'git fetch --unshallow'"
+[[ $tools -nt $root/dev/lint/pom.xml ]] ||
+  mvn -q -B -f "$root/dev/lint/pom.xml" dependency:build-classpath
+
+java=() main=() scripts=()
+while IFS= read -r -d '' file; do
+  if [[ ! -f $file ]]; then
+    continue
+  elif [[ $file == *.java ]]; then
+    java+=("./$file")
+    [[ $file != */src/main/* ]] || main+=("./$file")
+  elif is_script "$file"; then
+    scripts+=("./$file")
+  fi
+done < <(new_files)
+
+check Checkstyle checkstyle "${java[@]}"
+check 'Error Prone' error_prone "${main[@]}"
+check shellcheck shell_check "${scripts[@]}"
+! $failed
