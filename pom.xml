@@ -74,10 +74,15 @@
          three JVMs start real servers, a server can lose its lease briefly, and a test fails. -->
     <test.forks>3</test.forks>
     <test.server.forks>2</test.server.forks>
-    <!-- Options of the test JVMs. The C2 compiler took more processor time than it saved. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+    <!-- A JVM of tests is ended after this time; 0 is no limit. With real servers, each class has a
+         JVM of its own. -->
+    <test.limit.seconds>900</test.limit.seconds>
+    <!-- Options of the test JVMs. The C2 compiler took more processor time than it saved.
+         Without nodelay, each answer of the JDK's HTTP server waits 40 ms. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
+    <test.included/>
     <test.servers>%regex[.*/Shared(Notes|Processes)IT.*]</test.servers>
     <test.skip.units>false</test.skip.units>
     <!-- Where the servers of tests keep the notes: zeppelin.cluster.notes.storage. -->
@@ -213,12 +218,16 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${plugin.failsafe}</version>
+          <configuration>
+            <forkedProcessTimeoutInSeconds>${test.limit.seconds}</forkedProcessTimeoutInSeconds>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${plugin.failsafe}</version>
           <configuration>
             <skipExec>${test.skip.units}</skipExec>
+            <forkedProcessTimeoutInSeconds>${test.limit.seconds}</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
         <plugin>
@@ -304,6 +313,23 @@
             <goals>
               <goal>check</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For dev/lint.sh. -->
+            <id>class-path</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>compile</includeScope>
+              <outputFile>${project.build.directory}/classpath.txt</outputFile>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -65,6 +65,7 @@ for logs:
 ZEPPELIN_MEM (default -Xmx512m) and ZEPPELIN_JAVA_OPTS set the JVM options of the servers.
 ZEPPELIN_INTP_MEM (default -Xmx256m) and ZEPPELIN_INTP_JAVA_OPTS set those of the interpreter
 processes. {n} in the two _OPTS is replaced by the number of the server.
+If CLUSTER_TURNS names a file, up, start and add lock it, so that one start runs at a time.
 USAGE
 }
 
@@ -739,6 +740,10 @@ is_number() {
 
 main() {
   local command=${1:-} n=''
+  if [[ -n ${CLUSTER_TURNS:-} && $command =~ ^(up|start|add)$ ]]; then
+    # --close: the servers must not inherit the lock.
+    exec flock --close "$CLUSTER_TURNS" env -u CLUSTER_TURNS "$BASH" "${BASH_SOURCE[0]}" "$@"
+  fi
   case $command in
     up | down | status | start | stop | drain | undrain | add | remove | lead | kill | pause | resume | logs) shift ;;
     -h | --help | help)

@@ -54,7 +54,7 @@ mkdir -p -- "${log%/*}"
 rm -f -- "$reports"/*FuzzTest.txt
 say "Inputs for each test: $inputs, seed: $seed. The end of the log is written to $log"
 (cd "$root" && mvn -B -ntp package -Pfull '-Dtest=*FuzzTest' -Dsurefire.failIfNoSpecifiedTests=false \
-  -Dfuzz.inputs="$inputs" -Dfuzz.seed="$seed" -Dtest.forks=2) 2>&1 |
+  -Dfuzz.inputs="$inputs" -Dfuzz.seed="$seed" -Dtest.forks=2 -Dtest.limit.seconds=0) 2>&1 |
   # gRPC logs each invalid input. The end of the log is enough.
   tail -c 20000000 >"$log" || failed=yes
 grep -h 'Tests run' "$reports"/*FuzzTest.txt || true

@@ -105,6 +105,10 @@
             <include>${test.servers}</include>
           </includes>
           <forkCount>${test.server.forks}</forkCount>
+          <reuseForks>false</reuseForks>
+          <properties>
+            <listener>org.apache.zeppelin.clustering.real.OpenClusters</listener>
+          </properties>
           <!-- The longest ones, TranscriptIT and StoppedServersIT, run early. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
@@ -113,6 +117,8 @@
             <!-- With the usual timeouts, servers on a busy machine elect leaders again and again. -->
             <cluster.settings>zeppelin.cluster.election.timeout.min.ms=2000,zeppelin.cluster.election.timeout.max.ms=4000,zeppelin.cluster.notes.storage=${test.storage}</cluster.settings>
             <cluster.turns>${project.build.directory}/turns.lock</cluster.turns>
+            <cluster.logs>${project.build.directory}/failed</cluster.logs>
+            <test.limit.seconds>${test.limit.seconds}</test.limit.seconds>
             <!-- In seconds. Zeppelin closes idle connections after 30 s, and a POST that uses one at that moment fails. -->
             <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
             <cluster.script>${project.basedir}/../dev/cluster.sh</cluster.script>

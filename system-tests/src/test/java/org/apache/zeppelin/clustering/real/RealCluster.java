@@ -4,13 +4,11 @@ package org.apache.zeppelin.clustering.real;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +25,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   private static final String ZEPPELIN = System.getProperty("cluster.zeppelin", "");
 
   /**
-   * A file that test JVMs lock while they start servers, from {@code -Dcluster.turns=FILE}. A start
-   * uses all processors. Several at once could delay the heartbeats of the servers of other tests
-   * until their leases end.
+   * A file that {@code dev/cluster.sh} locks for each start, from {@code -Dcluster.turns=FILE}. A
+   * start uses all processors. Several at once could delay the heartbeats of the servers of other
+   * tests until their leases end.
    */
   private static final String TURNS = System.getProperty("cluster.turns", "");
 
@@ -86,8 +84,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     if (!ZEPPELIN.isEmpty() && !command.contains("--zeppelin")) {
       command.addAll(List.of("--zeppelin", ZEPPELIN));
     }
+    OpenClusters.add(dir, cluster::close);
     try {
-      cluster.inTurn(command.toArray(new String[0]));
+      cluster.script(command.toArray(new String[0]));
     } catch (IOException e) {
       try {
         cluster.close();
@@ -132,21 +131,6 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     throw new IOException("No free ports between 20000 and 32000");
   }
 
-  private void inTurn(String... command) throws IOException, InterruptedException {
-    if (TURNS.isEmpty()) {
-      script(command);
-      return;
-    }
-    // A file lock is for the whole JVM, and does not make its other threads wait.
-    synchronized (RealCluster.class) {
-      try (FileChannel file =
-          FileChannel.open(Path.of(TURNS), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        file.lock();
-        script(command);
-      }
-    }
-  }
-
   /** Runs {@code dev/cluster.sh} and returns its output. An exception contains it, too. */
   String script(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
@@ -165,6 +149,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     for (String variable : List.of("ZEPPELIN_JAVA_OPTS", "ZEPPELIN_INTP_JAVA_OPTS")) {
       builder.environment().putIfAbsent(variable, FAST_START);
     }
+    builder.environment().put("CLUSTER_TURNS", TURNS);
     builder.environment().putAll(environment);
     Process process = builder.start();
     process.getOutputStream().close();
@@ -254,6 +239,8 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while the servers were being stopped", e);
+    } finally {
+      OpenClusters.remove(dir);
     }
   }
 }
