@@ -306,6 +306,7 @@
           <forkCount>${test.forks}</forkCount>
           <!-- With the default order, the longest test can run last and alone. -->
           <runOrder>alphabetical</runOrder>
+          <groups>${test.included}</groups>
           <excludedGroups>${test.excluded}</excludedGroups>
         </configuration>
       </plugin>

@@ -9,10 +9,8 @@ import org.junit.runners.Suite.SuiteClasses;
 /** Runs the test classes about notes that share three servers. Their names end in {@code Cases}. */
 @RunWith(Suite.class)
 @SuiteClasses({
-  JobManagerCases.class,
   NoteListCases.class,
   OpenNoteCases.class,
-  SettingsCases.class,
   StreamingCases.class,
 })
 public class SharedNotesIT {

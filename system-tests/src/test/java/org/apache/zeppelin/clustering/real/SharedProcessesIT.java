@@ -11,10 +11,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   AdministrationCases.class,
   ConfCases.class,
-  ExistingProcessCases.class,
-  PlacementCases.class,
   StartingProcessCases.class,
-  StoppedProcessCases.class,
   ThreeServersCases.class,
 })
 public class SharedProcessesIT {

@@ -70,6 +70,7 @@ public class PermissionCopiesTest extends PermissionServers {
     return new PermissionImport(nodes.get(server).metadata, nodes.get(server).servers);
   }
 
+  @Category(Slow.class)
   @Test
   public void permissionsAreAppliedBeforeLaterEntriesOfTheLog() throws Exception {
     List<String> unknown = new CopyOnWriteArrayList<>();

@@ -116,6 +116,7 @@ public class PermissionsTest extends PermissionServers {
     assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
   }
 
+  @Category(Slow.class)
   @Test
   public void permissionsThatWereNeverSetCannotBeChanged() throws Exception {
     own(0, "n");

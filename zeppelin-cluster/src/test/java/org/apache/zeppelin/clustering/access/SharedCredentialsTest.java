@@ -150,6 +150,7 @@ public class SharedCredentialsTest {
     assertThrows(IOException.class, () -> put(0, "ann", "db", "w"));
   }
 
+  @Category(Slow.class)
   @Test
   public void removedCredentialsDoNotReturnFromAnOldFile() throws Exception {
     List<Mirror> mirrors =

@@ -4,8 +4,10 @@ package org.apache.zeppelin.clustering.content;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.content.SaveSimulation.Defect;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /**
  * Tests in random interleavings that the invariants of the package hold, and that no acknowledged
@@ -16,6 +18,7 @@ public class SaveInterleavingTest {
   private static final int SEEDS = 300;
   private static final int TURNS = 3_000;
 
+  @Category(Slow.class)
   @Test
   public void acknowledgedEditsSurviveTheLossOfAMinority() {
     int saves = 0;
@@ -44,6 +47,7 @@ public class SaveInterleavingTest {
     assertFound(Defect.COMMIT_WITHOUT_REPLICAS);
   }
 
+  @Category(Slow.class)
   @Test
   public void detectsAPointerThatCountedAnEmptiedDisk() {
     assertFound(Defect.EMPTIED_DISK_UNREPORTED);

@@ -78,6 +78,7 @@ public class ProcessSuccessionTest extends ProcessServers {
         () -> nodes.get(2).cluster.runs().started(process, "note", "paragraph", "ann"));
   }
 
+  @Category(Slow.class)
   @Test
   public void processOfALostManagerIsTakenOverWithoutARequest() throws Exception {
     find(0);

@@ -18,12 +18,14 @@ import javax.naming.Context;
 import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.mgt.DefaultSecurityManager;
 import org.apache.shiro.realm.ldap.JndiLdapContextFactory;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.realm.LdapRealm;
 import org.apache.zeppelin.service.ShiroAuthenticationService;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Zeppelin's realm for LDAP with a real directory server. */
 public class RoleLookupTest {
@@ -113,6 +115,7 @@ public class RoleLookupTest {
   }
 
   /** The connection that the realm has used before seems to be usable. */
+  @Category(Slow.class)
   @Test
   public void aDirectoryThatDoesNotAnswerIsNoAnswer() {
     assertEquals(Set.of("admins"), lookup.of("ann"));

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.security.ClusterTls;
@@ -31,6 +32,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 public class RpcTlsTest {
@@ -222,6 +224,7 @@ public class RpcTlsTest {
     assertEquals(0, service.calls.get());
   }
 
+  @Category(Slow.class)
   @Test
   public void aWrongSecretIsRefused() throws Exception {
     ClusterTls right = bySecret("right", SECRET);
@@ -232,6 +235,7 @@ public class RpcTlsTest {
     refusal(clients(authority.open("server")), guarded.port());
   }
 
+  @Category(Slow.class)
   @Test
   public void aClientWithAReplacedSecretIsRefusedAlsoInAnEarlierSession() throws Exception {
     ClusterTls reloading = bySecret("reloading", SECRET);
@@ -252,6 +256,7 @@ public class RpcTlsTest {
     Await.until("the client uses the new secret", () -> answers(again, guarded.port()));
   }
 
+  @Category(Slow.class)
   @Test
   public void aServerWithAReplacedSecretIsRefusedAlsoInAnEarlierSession() throws Exception {
     ClusterTls former = bySecret("former", SECRET);

@@ -28,6 +28,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PKCS8Generator;
@@ -40,6 +41,7 @@ import org.bouncycastle.util.io.pem.PemReader;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 public class ClusterTlsTest {
@@ -270,6 +272,7 @@ public class ClusterTlsTest {
             .generateCertificate(new ByteArrayInputStream(content(file)));
   }
 
+  @Category(Slow.class)
   @Test
   public void onlyServersWithTheSameSecretTrustEachOther() throws Exception {
     try (ClusterTls a = bySecret("a", SECRET, "zeppelin", "host1");

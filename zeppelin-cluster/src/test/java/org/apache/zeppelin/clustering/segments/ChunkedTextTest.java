@@ -6,7 +6,9 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.util.Arrays;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 public class ChunkedTextTest {
 
@@ -47,6 +49,7 @@ public class ChunkedTextTest {
     assertArrayEquals(expected, lengths);
   }
 
+  @Category(Slow.class)
   @Test
   public void anEditedTextIsCutAsIfItWereNew() {
     for (int seed = 0; seed < 40; seed++) {

@@ -14,9 +14,11 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 public class SegmentFileTest {
@@ -38,6 +40,7 @@ public class SegmentFileTest {
   }
 
   /** The chunks have the same length, so only its checksum shows that a manifest names others. */
+  @Category(Slow.class)
   @Test
   public void noFlippedBitChangesTheText() throws IOException {
     byte[] text = new byte[3 * Chunker.MAX_BYTES];

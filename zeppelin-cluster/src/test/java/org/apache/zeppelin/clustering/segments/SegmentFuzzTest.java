@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Reads a note from files with damaged bytes. */
@@ -63,12 +65,14 @@ public class SegmentFuzzTest {
     heap.assertGrewByAtMost(KEPT_MEGABYTES);
   }
 
+  @Category(Slow.class)
   @Test
   public void aNoteWhoseNewestSegmentIsDamagedIsReadCorrectlyOrTheSegmentIsMissing()
       throws Exception {
     damage(newest);
   }
 
+  @Category(Slow.class)
   @Test
   public void aNoteWhoseOlderSegmentIsDamagedIsReadCorrectlyOrTheSegmentIsMissing()
       throws Exception {
@@ -76,6 +80,7 @@ public class SegmentFuzzTest {
   }
 
   /** A server of the cluster could write such a segment. Reading it must at least do no harm. */
+  @Category(Slow.class)
   @Test
   public void aDamagedSegmentWithCorrectChecksumsIsReadOrRefused() throws Exception {
     // Without its first chunk, the text needs no new one, and the segment is only a manifest.

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Saves texts one after another, as the owner of a note does, and reads them. */
@@ -63,6 +65,7 @@ public class StoredTextTest {
     return bytes;
   }
 
+  @Category(Slow.class)
   @Test
   public void eachTextIsReadAsItWasSaved() throws IOException {
     for (int seed = 0; seed < 5; seed++) {
@@ -102,6 +105,7 @@ public class StoredTextTest {
   }
 
   /** Such a note consists of many large segments, which must not be stored again and again. */
+  @Category(Slow.class)
   @Test
   public void anEditOfANoteThatGrewStepwiseStoresLittle() throws IOException {
     Texts texts = new Texts(1);

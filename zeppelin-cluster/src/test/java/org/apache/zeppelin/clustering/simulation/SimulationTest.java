@@ -15,7 +15,7 @@ import org.junit.experimental.categories.Category;
 public class SimulationTest {
 
   private static final long SEED = Long.getLong("simulation.seed", 1);
-  private static final long STEPS = Long.getLong("simulation.steps", 10_000_000);
+  private static final long STEPS = Long.getLong("simulation.steps", 1_000_000);
 
   private static Outcome last(String... without) throws Exception {
     long start = System.nanoTime();

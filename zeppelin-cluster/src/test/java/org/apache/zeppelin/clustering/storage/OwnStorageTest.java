@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -35,6 +36,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft, real calls and a directory for each. */
@@ -242,6 +244,7 @@ public class OwnStorageTest {
     assertFalse(message, message.contains(nodes.get(2).id));
   }
 
+  @Category(Slow.class)
   @Test
   public void aLargeNoteIsSentInParts() throws Exception {
     byte[] text = new byte[11 << 20];
@@ -253,6 +256,7 @@ public class OwnStorageTest {
     }
   }
 
+  @Category(Slow.class)
   @Test
   public void anEmptiedDiskRefillsAndALostServerLosesNothing() throws Exception {
     long claim = claim(0);
@@ -294,6 +298,7 @@ public class OwnStorageTest {
     assertEquals("first", read(0));
   }
 
+  @Category(Slow.class)
   @Test
   public void segmentsThatNoPointerNeedsAreDeletedOnAllServers() throws Exception {
     long claim = claim(0);

@@ -8,11 +8,13 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PowerLossDisk;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 public class RaftPowerLossTest {
 
@@ -21,6 +23,7 @@ public class RaftPowerLossTest {
 
   @Rule public final PowerLossDisk power = new PowerLossDisk();
 
+  @Category(Slow.class)
   @Test
   public void acknowledgedWritesSurviveAPowerLoss() throws Exception {
     try (TestCluster cluster = new TestCluster(power.root(), 1)) {

@@ -34,6 +34,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -46,6 +47,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests which callers the Raft port accepts. */
@@ -348,6 +350,7 @@ public class RaftTlsTest {
     }
   }
 
+  @Category(Slow.class)
   @Test
   public void serversWithTheSecretFormAClusterAndRejectOtherCallers() throws Exception {
     try (ClusterTls tls = secret(SECRET);

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.probe.Probe.Outcome;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests the checks of one server and of its connections. */
@@ -118,6 +120,7 @@ public class ChecksTest {
     assertTrue(findings.notes().get(0).contains("does not answer"));
   }
 
+  @Category(Slow.class)
   @Test
   public void findsADifferentSecret() throws Exception {
     ClusterTls first = tls("a".repeat(40));
