@@ -94,6 +94,7 @@
       <id>full</id>
       <properties>
         <test.excluded/>
+        <test.limit.seconds>1500</test.limit.seconds>
         <test.servers>**/*IT.java</test.servers>
       </properties>
     </profile>

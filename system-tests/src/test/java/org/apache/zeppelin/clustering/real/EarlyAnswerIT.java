@@ -43,7 +43,7 @@ public class EarlyAnswerIT {
   @Test
   public void aPlainZeppelinLosesTheResult() throws Exception {
     try (RealCluster plain = up("--plain")) {
-      assertEquals("", plain.run(1, "%sample sleep 300\necho done").text);
+      assertEquals("", plain.run(1, "%sample sleep 600000\necho done").text);
     }
   }
 

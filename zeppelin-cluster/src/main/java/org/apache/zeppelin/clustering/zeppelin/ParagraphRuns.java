@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
+import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -140,7 +141,7 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   /**
-   * A process has no hooks, so its {@code Job.isTerminated} can be true for a job that is starting.
+   * The agent is not in a process, so its {@code Job.isTerminated} can be true for a job that is starting.
    * It then answers without a result. A job starts once, so the second answer is final. For a job
    * that was cancelled in the queue, it equals the first.
    */
@@ -163,7 +164,11 @@ final class ParagraphRuns implements ClusterRuns {
     askForResultOnly(context);
     // Not client.interpret, which would call this method again.
     client.send_interpret(sessionId, className, "", context);
-    return client.recv_interpret();
+    RemoteInterpreterResult second = client.recv_interpret();
+    // With zeppelin.interpreter.result.cache=0, the process has forgotten the job.
+    boolean forgotten =
+        second.getMsgSize() == 1 && Recovery.UNKNOWN_RUN.equals(second.getMsg().get(0).getData());
+    return forgotten ? answer : second;
   }
 
   /** Removes the user's ticket, because anyone who reads it can act as the user on every server. */

@@ -41,7 +41,7 @@ public final class Recovery {
   private static final String RUN_AGAIN = " Run the paragraph again.";
 
   /** Answer of a process that does not have the run, or no longer has it. */
-  private static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
+  public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
 
   private final InterpreterCluster cluster;
   private final Notebook notebook;
