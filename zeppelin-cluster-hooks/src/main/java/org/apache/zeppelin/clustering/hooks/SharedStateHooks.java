@@ -55,6 +55,11 @@ final class SharedStateHooks {
             .method("checkpoint", STRING, STRING, STRING, subject)
             .advice("NotebookHooks$Action"));
     hooks.add(
+        Hook.forPurpose("give a note the id under which it is stored")
+            .in(both)
+            .method("get", STRING, STRING, subject)
+            .advice("StorageHooks$Identity"));
+    hooks.add(
         Hook.forPurpose("compare two storages as a member only")
             .in(both)
             .method("sync", "int", "int", subject)

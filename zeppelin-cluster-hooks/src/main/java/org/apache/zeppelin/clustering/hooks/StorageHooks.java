@@ -74,6 +74,20 @@ final class StorageHooks {
     }
   }
 
+  static final class Identity {
+    private Identity() {}
+
+    /**
+     * Zeppelin would save a copied note under the id in its text, which is that of another note.
+     */
+    @Advice.OnMethodExit
+    static void exit(@Advice.Argument(0) String noteId, @Advice.Return Note note) {
+      if (note != null && ClusterHooks.cluster() != null) {
+        note.setId(noteId);
+      }
+    }
+  }
+
   static final class Evict {
     private Evict() {}
 

@@ -170,6 +170,8 @@ final class SharedStorages implements ClusterStorages {
       throws IOException {
     String json = new String(stored, configuration.getString(ConfVars.ZEPPELIN_ENCODING));
     Note note = zeppelin.parse(storage, noteId, json);
+    // The text of a copied note contains the id of its original.
+    note.setId(noteId);
     note.setPath(notePath);
     return note;
   }
@@ -233,7 +235,13 @@ final class SharedStorages implements ClusterStorages {
       List<NoteInfo> notes, NotebookRepo from, NotebookRepo to, AuthenticationInfo subject) {
     for (NoteInfo note : notes) {
       change(
-          "copied", note, () -> to.save(from.get(note.getId(), note.getPath(), subject), subject));
+          "copied",
+          note,
+          () -> {
+            Note read = from.get(note.getId(), note.getPath(), subject);
+            read.setId(note.getId());
+            to.save(read, subject);
+          });
     }
   }
 

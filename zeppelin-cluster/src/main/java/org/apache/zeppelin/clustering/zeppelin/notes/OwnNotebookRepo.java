@@ -117,6 +117,8 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   private Note parse(String noteId, String notePath, byte[] text) throws IOException {
     Note note = zeppelin.parse(former, noteId, new String(text, StandardCharsets.UTF_8));
+    // The text of a copied note contains the id of its original.
+    note.setId(noteId);
     note.setPath(notePath);
     return note;
   }

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.hooks;
+
+import static org.junit.Assert.assertEquals;
+import static org.mockito.Mockito.mock;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import net.bytebuddy.description.type.TypeDescription;
+import net.bytebuddy.dynamic.ClassFileLocator;
+import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.repo.NotebookRepoSync;
+import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.junit.Test;
+import org.objenesis.ObjenesisStd;
+
+/** Storages such as S3 return a note with the id in its text. */
+public class IdentityHooksTest {
+
+  /** A storage with a file that was copied by hand. */
+  private static final class Copied extends VFSNotebookRepo {
+    @Override
+    public Note get(String noteId, String notePath, AuthenticationInfo subject) {
+      Note note = new Note();
+      note.setId("original");
+      return note;
+    }
+  }
+
+  @Test
+  public void aNoteOfAnyStorageHasTheIdUnderWhichItIsStored() throws Exception {
+    Class<?> type = NotebookRepoSync.class;
+    NotebookRepoSync storages = new ObjenesisStd().newInstance(NotebookRepoSync.class);
+    Field repos = type.getDeclaredField("repos");
+    repos.setAccessible(true);
+    repos.set(storages, List.of(new Copied()));
+    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(type.getClassLoader());
+    ByteBuddyAgent.install();
+    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
+    new Weaving(files)
+        .apply(new ByteBuddy().redefine(type, files), TypeDescription.ForLoadedType.of(type))
+        .make()
+        .load(type.getClassLoader(), reloading);
+    PresentCluster present = new PresentCluster(mock(Cluster.class));
+    try {
+      assertEquals("copy", storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS).getId());
+    } finally {
+      present.close();
+      reloading.reset(type);
+    }
+    assertEquals("original", storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS).getId());
+  }
+}
