@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -74,6 +75,17 @@ final class ExistingNotes {
       Files.writeString(
           notebook.resolve(path(note) + "_" + id(note) + ".zpln"), new Gson().toJson(content));
     }
+  }
+
+  /** Makes the notes public. Without Zeppelin's file of permissions, they would be locked. */
+  void writePermissions(Path conf) throws IOException {
+    Map<String, Object> entries = new HashMap<>();
+    for (int note = 0; note < count; note++) {
+      entries.put(id(note), Map.of());
+    }
+    Files.writeString(
+        Files.createDirectories(conf).resolve("notebook-authorization.json"),
+        new Gson().toJson(Map.of("authInfo", entries)));
   }
 
   private static Map<String, Object> paragraph(int note, int number, String text) {

@@ -43,6 +43,7 @@ public final class Main {
         TestServers servers = new TestServers(script, dir, options, network);
         ExistingNotes notes = new ExistingNotes(options.notes, options.largeNotes);
         notes.write(servers.notebook());
+        notes.writePermissions(dir.resolve("n1").resolve("conf"));
         try {
           servers.up(System.getProperty("cluster.zeppelin", ""), options.older, disks);
           new Trial(options, schedule, network, disks, servers, notes, findings).run();

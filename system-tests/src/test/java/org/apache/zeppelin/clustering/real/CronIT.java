@@ -52,6 +52,9 @@ public class CronIT {
     Logins.write(shiro);
     Path dir = FOLDER.newFolder("cluster").toPath();
     writeExistingNote(RealCluster.notebook(dir));
+    for (int server = 1; server <= SERVERS; server++) {
+      OldNotes.writePublic(dir.resolve("n" + server + "/conf"), EXISTING);
+    }
     cluster =
         RealCluster.up(
             dir,

@@ -55,6 +55,7 @@ public class OwnStorageIT {
     Files.writeString(
         former.resolve("former_" + FORMER + ".zpln"),
         "{\"paragraphs\":[],\"name\":\"former\",\"id\":\"" + FORMER + "\"}");
+    OldNotes.writePublic(home(2).resolve("conf"), FORMER);
     NoteBackups backups = new NoteBackups(dir, folder.newFolder("backups").toPath());
     String plan;
     String secret;

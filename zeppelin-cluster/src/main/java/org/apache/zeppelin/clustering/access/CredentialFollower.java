@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.access;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -31,11 +34,17 @@ public final class CredentialFollower implements AutoCloseable {
   private final SharedCredentials shared;
   private final LocalCredentials local;
   private final ScheduledExecutorService executor;
+  private final InstallReport report;
   private boolean adopted;
   private Watch watch;
 
   public CredentialFollower(
-      Metadata metadata, Servers servers, SharedCredentials shared, LocalCredentials local) {
+      Metadata metadata,
+      Servers servers,
+      SharedCredentials shared,
+      LocalCredentials local,
+      InstallReport report) {
+    this.report = report;
     this.metadata = metadata;
     this.servers = servers;
     this.shared = shared;
@@ -59,9 +68,13 @@ public final class CredentialFollower implements AutoCloseable {
       return;
     }
     try {
+      List<String> conflicts = new ArrayList<>();
       for (Map.Entry<String, Map<String, String>> each : local.before().entrySet()) {
-        shared.adopt(each.getKey(), each.getValue());
+        if (!shared.adopt(each.getKey(), each.getValue())) {
+          conflicts.add("The credentials of user " + each.getKey());
+        }
       }
+      report.conflicts("credentials.json", conflicts);
       adopted = true;
     } catch (IOException | RuntimeException e) {
       LOGGER.info("Credentials not imported yet, import is retried reason={}", e.toString());

@@ -4,13 +4,17 @@ package org.apache.zeppelin.clustering.access;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -57,6 +61,51 @@ public final class PermissionImport {
     } catch (MetadataException e) {
       throw new IOException(
           "Permissions cannot be imported from this server's Zeppelin: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Gives locked notes the permissions that this server has for them.
+   *
+   * @return the notes whose committed permissions differ from an entry in the file of this server
+   * @throws IOException if not all of the notes were unlocked
+   */
+  public List<String> unlock(Iterable<String> noteIds, FormerPermissions former)
+      throws IOException {
+    try {
+      MetadataView view = metadata.local();
+      List<String> different = new ArrayList<>();
+      List<Command> batch = new ArrayList<>();
+      for (String noteId : noteIds) {
+        Optional<Entry> entry = view.get(Keys.permission(noteId));
+        Optional<Permission> present = entry.map(e -> Permission.of(e.getValue().getPermission()));
+        if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
+          former
+              .unlocked(noteId)
+              .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
+              .ifPresent(batch::addAll);
+        } else if (present.isPresent()
+            && former.recorded(noteId).filter(p -> !p.equals(present.get())).isPresent()) {
+          different.add(noteId);
+        }
+        if (batch.size() >= BATCH) {
+          replace(batch);
+          batch = new ArrayList<>();
+        }
+      }
+      replace(batch);
+      return different;
+    } catch (MetadataException e) {
+      throw new IOException("Notes cannot be unlocked: " + e.getMessage(), e);
+    }
+  }
+
+  private void replace(List<Command> batch) throws IOException {
+    if (!batch.isEmpty()) {
+      Result result = Blocking.await(metadata.commit(batch));
+      if (result.getCode() != ResultCode.OK) {
+        throw new IOException("Notes cannot be unlocked: " + result.getMessage());
+      }
     }
   }
 

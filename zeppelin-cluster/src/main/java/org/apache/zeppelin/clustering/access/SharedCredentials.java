@@ -93,8 +93,14 @@ public final class SharedCredentials {
   /**
    * Imports the credentials that Zeppelin had without the cluster, unless the cluster has an entry
    * for the user.
+   *
+   * @return false if the cluster lacks some of them, or has other values
    */
-  public void adopt(String user, Map<String, String> stored) throws IOException {
+  public boolean adopt(String user, Map<String, String> stored) throws IOException {
+    // An empty entry would keep out the credentials of a server that starts later.
+    if (stored.isEmpty()) {
+      return true;
+    }
     try {
       OptionalLong adopted =
           metadata.update(
@@ -103,9 +109,20 @@ public final class SharedCredentials {
       if (adopted.isPresent()) {
         LOGGER.info("Credentials imported from this server's Zeppelin user={}", user);
       }
+      return adopted.isPresent() || has(user, stored);
     } catch (MetadataException e) {
       throw new IOException(
           "Credentials cannot be imported from this server's Zeppelin: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean has(String user, Map<String, String> stored) {
+    Optional<Entry> entry = Blocking.await(metadata.get(Keys.credential(user)));
+    try {
+      return open(user, entry).entrySet().containsAll(stored.entrySet());
+    } catch (IOException e) {
+      // This server has another key.
+      return false;
     }
   }
 

@@ -17,6 +17,22 @@ public interface LocalSettings {
   Map<String, String> all();
 
   /**
+   * Returns whether the JSON is a default of Zeppelin that nobody has changed.
+   *
+   * @param json from {@link #all} of any server, or from a change by a user
+   */
+  default boolean isUntouched(String json) {
+    return false;
+  }
+
+  /**
+   * Called at each start, before the settings of the cluster are applied.
+   *
+   * @param subjects by key, the names of the changed settings of this server that will be replaced
+   */
+  default void conflicts(Map<String, String> subjects) throws IOException {}
+
+  /**
    * Returns whether this server already has exactly this state.
    *
    * @param json empty if the setting was removed

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.LogProgress;
@@ -98,6 +99,9 @@ public final class SharedSettings implements AutoCloseable {
 
   private void compare() {
     try {
+      if (!compared.isDone()) {
+        replaceDefaults();
+      }
       Map<String, String> mine = catchUp();
       while (!mine.isEmpty()) {
         for (Map.Entry<String, String> each : mine.entrySet()) {
@@ -106,12 +110,49 @@ public final class SharedSettings implements AutoCloseable {
         mine = catchUp();
       }
       compared.complete(null);
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       LOGGER.info("Cannot compare the interpreter settings yet; retrying: {}", e.toString());
       if (!executor.isShutdown()) {
         executor.schedule(this::compare, RECHECK_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
+  }
+
+  /**
+   * Commits the settings that were changed on this server, unless they were changed in the cluster
+   * too. So an untouched default never wins, in whatever order the servers start.
+   */
+  private void replaceDefaults() throws IOException {
+    synchronized (following) {
+      Map<String, String> conflicts = new HashMap<>();
+      for (Map.Entry<String, String> mine : local.all().entrySet()) {
+        String key = mine.getKey();
+        if (!local.isUntouched(mine.getValue()) && !replaceDefault(key, mine.getValue())) {
+          conflicts.put(key, subject(key));
+        }
+      }
+      local.conflicts(conflicts);
+    }
+  }
+
+  /** Returns false if the cluster keeps another value. */
+  private boolean replaceDefault(String key, String json) {
+    AtomicBoolean conflict = new AtomicBoolean();
+    OptionalLong added =
+        metadata.update(
+            Blocking.await(metadata.get(key)),
+            entry -> {
+              Optional<String> present = entry.flatMap(SettingCommands::json);
+              if (entry.isPresent() && local.has(key, present)) {
+                return List.of();
+              }
+              conflict.set(entry.isPresent() && present.filter(local::isUntouched).isEmpty());
+              return conflict.get() ? List.of() : write(key, entry, Optional.of(json));
+            });
+    if (added.isPresent()) {
+      LOGGER.info("Setting of this server added to the cluster key={}", key);
+    }
+    return !conflict.get();
   }
 
   /** Applies the committed settings, and returns those that only this server has. */

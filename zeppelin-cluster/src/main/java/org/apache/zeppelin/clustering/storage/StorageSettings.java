@@ -68,7 +68,7 @@ public final class StorageSettings {
     return copyDirectory;
   }
 
-  Optional<Path> formerDirectory() {
+  public Optional<Path> formerDirectory() {
     return formerDirectory;
   }
 }

@@ -25,6 +25,11 @@ final class Health {
 
   /** Returns at least one statement, the most urgent first. */
   static List<Statement> of(HealthInput cluster) {
+    return of(cluster, List.of());
+  }
+
+  /** Like {@link #of(HealthInput)}, with the statements of {@link InstallHealth}. */
+  static List<Statement> of(HealthInput cluster, List<Statement> installation) {
     if (!cluster.majority) {
       // Everything else is out of date.
       return List.of(noMajority(cluster));
@@ -41,6 +46,7 @@ final class Health {
     for (Server server : cluster.servers) {
       server.drain.filter(drain -> server.answers).ifPresent(d -> statements.add(drain(server, d)));
     }
+    statements.addAll(installation);
     if (statements.isEmpty()) {
       statements.add(well(cluster));
     }

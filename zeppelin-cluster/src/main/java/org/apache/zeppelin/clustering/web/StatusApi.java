@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +132,13 @@ public final class StatusApi {
     Collection<String> ids = new ArrayList<>(raft.servers());
     ids.add(servers.id());
     Map<String, String> names = admin ? ServerNames.hosts(ids) : ServerNames.numbers(ids);
+    Map<String, String> members = new HashMap<>(names);
+    members.keySet().removeIf(id -> !raft.members().contains(id));
     List<Statement> health =
         Health.of(
             HealthSource.of(
-                status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now));
+                status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now),
+            InstallHealth.of(status.metadata(), members));
     body.add("health", GSON.toJsonTree(admin ? health : withoutSteps(health)));
     if (admin) {
       body.addProperty("server", servers.id());

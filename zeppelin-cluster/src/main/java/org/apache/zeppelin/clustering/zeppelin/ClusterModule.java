@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
@@ -21,6 +24,7 @@ import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.helium.Helium;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
@@ -52,6 +56,7 @@ public final class ClusterModule implements Cluster {
   private final ZeppelinRelease zeppelin;
   private final JoinedMember joined = new JoinedMember();
   private final Gateways gateways;
+  private final ScheduledExecutorService reporter = DaemonThreads.scheduler("cluster-report");
 
   private ClusterModule(ClusterSettings settings, ZeppelinRelease zeppelin, String release) {
     this.services = new ClusterServices(settings, release);
@@ -73,6 +78,27 @@ public final class ClusterModule implements Cluster {
   public void start() {
     Monitoring.publishReadiness(services);
     services.start();
+    keepOriginals();
+  }
+
+  private void keepOriginals() {
+    ZeppelinConfiguration configuration = services.settings().zeppelin();
+    try {
+      services
+          .originals()
+          .keep(
+              List.of(
+                  Path.of(configuration.getInterpreterSettingPath(true)),
+                  Path.of(configuration.getNotebookAuthorizationPath(true)),
+                  Path.of(configuration.getCredentialsPath(true)),
+                  Path.of(configuration.getHeliumConfPath())));
+    } catch (IOException e) {
+      throw new IllegalStateException(
+          "Zeppelin's files cannot be copied to zeppelin.cluster.dir before the cluster changes them ("
+              + e
+              + "). Check the disk and the permissions of the files",
+          e);
+    }
   }
 
   /** Starts to handle calls from other servers, then opens this server's session. */
@@ -94,6 +120,8 @@ public final class ClusterModule implements Cluster {
     joined.set(member);
     gateways.start(storage);
     Monitoring.publishMetrics(services, member);
+    DaemonThreads.repeat(
+        reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
   }
 
   @Override
@@ -254,6 +282,7 @@ public final class ClusterModule implements Cluster {
   /** Leaves the cluster: stops the processes that this server manages and ends its session. */
   public synchronized void shutdown() {
     LOGGER.info("Server leaves the cluster server={}", services.servers().id());
+    reporter.shutdownNow();
     gateways.close();
     joined.present().ifPresent(ClusterMember::close);
     services.close();

@@ -3,14 +3,22 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.CredentialFollower;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.PermissionFollower;
 import org.apache.zeppelin.clustering.access.PermissionImport;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
@@ -49,6 +57,16 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private final Subscriptions subscriptions;
   private final NoteListSender noteList;
   private final ScheduledExecutorService executor;
+  private final OriginalFiles originals;
+  private final InstallReport report;
+  private final boolean hasLogins;
+  private final boolean ownStorage;
+
+  /** Null before the first use. */
+  private FormerPermissions former;
+
+  /** True when the notes that the storage had at the start have permissions. */
+  private volatile boolean adopted;
 
   /**
    * @param show sends the current list of notes to this server's browsers; may block
@@ -64,6 +82,10 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.subscriptions = subscriptions;
     ZeppelinConfiguration configuration = services.settings().zeppelin();
     this.notes = notes;
+    this.originals = services.originals();
+    this.report = services.report();
+    this.hasLogins = !configuration.getShiroPath().isBlank();
+    this.ownStorage = services.storage().isPresent();
     this.ownPermissions = ownPermissions;
     this.permissions =
         new Permissions(
@@ -82,7 +104,8 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
             new ZeppelinSeal(ZeppelinCipher.of(configuration.getCredentialsEncryptKey())));
     this.credentialGateway = new CredentialGateway(shared);
     this.credentialFollower =
-        new CredentialFollower(services.metadata(), services.servers(), shared, ownCredentials);
+        new CredentialFollower(
+            services.metadata(), services.servers(), shared, ownCredentials, report);
     // Credentials that must not be in a file must not be in the log either.
     this.sharesCredentials = configuration.credentialsPersist();
     this.executor = DaemonThreads.scheduler("cluster-note-list");
@@ -121,17 +144,47 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    * @throws IOException if the permissions were not committed
    */
   void adopt() throws IOException {
-    adopt(notes.getNotesInfo().keySet());
+    Map<String, String> paths = new HashMap<>(notes.getNotesInfo());
+    if (adopted) {
+      // As in Zeppelin, a file that an administrator adds to the storage is a public note.
+      permissionImport.run(paths.keySet(), id -> former().recorded(id).orElse(Permission.PUBLIC));
+    } else if (ownStorage) {
+      // The notes in the tree can be those of other servers.
+      commit(paths);
+    } else {
+      adopt(paths);
+    }
+    adopted = true;
   }
 
   @Override
-  public void adopt(Collection<String> noteIds) throws IOException {
-    permissionImport.run(noteIds, ownPermissions::before);
+  public void adopt(Map<String, String> paths) throws IOException {
+    report.conflicts(
+        FormerPermissions.FILE,
+        commit(paths).stream()
+            .map(noteId -> "The permissions of note " + noteId)
+            .collect(Collectors.toList()));
+  }
+
+  /** Returns the notes for which the cluster keeps other permissions. */
+  private List<String> commit(Map<String, String> paths) throws IOException {
+    FormerPermissions file = former();
+    // Without logins, everybody can open all notes anyway.
+    Permission others = hasLogins ? file.ofOthers(paths) : Permission.PUBLIC;
+    permissionImport.run(paths.keySet(), noteId -> file.recorded(noteId).orElse(others));
+    return permissionImport.unlock(paths.keySet(), file);
   }
 
   @Override
   public int count(Collection<String> noteIds) {
-    return (int) noteIds.stream().filter(ownPermissions::had).count();
+    return (int) noteIds.stream().filter(id -> former().recorded(id).isPresent()).count();
+  }
+
+  private synchronized FormerPermissions former() {
+    if (former == null) {
+      former = ownPermissions.before(originals);
+    }
+    return former;
   }
 
   Permissions permissions() {

@@ -106,7 +106,9 @@ final class OwnNotes {
               joined.treeChanges(),
               joined.access(),
               history,
-              joined.cron().importedSchedules());
+              joined.cron().importedSchedules(),
+              services.settings().storage().formerDirectory(),
+              services.report());
       DaemonThreads.start("cluster-import", imports);
     }
   }

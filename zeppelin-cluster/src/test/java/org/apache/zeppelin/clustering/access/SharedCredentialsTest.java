@@ -15,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -115,6 +117,19 @@ public class SharedCredentialsTest {
   }
 
   @Test
+  public void aUserWithoutCredentialsOnANewServerKeepsThoseOfTheOldOne() throws Exception {
+    TestNodes.start(nodes);
+    shared.get(0).adopt("ann", Map.of());
+    List<Boolean> taken =
+        List.of(
+            shared.get(1).adopt("ann", Map.of("db", "old")),
+            shared.get(2).adopt("ann", Map.of("db", "old")),
+            shared.get(2).adopt("ann", Map.of("db", "other")));
+    assertEquals(List.of(true, true, false), taken);
+    assertEquals(Map.of("db", "old"), shared.get(0).of("ann"));
+  }
+
+  @Test
   public void concurrentChangesAreAllKept() throws Exception {
     TestNodes.start(nodes);
     ExecutorService threads = Executors.newFixedThreadPool(6);
@@ -160,7 +175,12 @@ public class SharedCredentialsTest {
     for (int i = 0; i < mirrors.size(); i++) {
       TestNode node = nodes.get(i);
       followers.add(
-          new CredentialFollower(node.metadata, node.servers, shared.get(i), mirrors.get(i)));
+          new CredentialFollower(
+              node.metadata,
+              node.servers,
+              shared.get(i),
+              mirrors.get(i),
+              new InstallReport(new OriginalFiles(folder.newFolder().toPath()))));
       followers.get(i).start();
     }
     try {

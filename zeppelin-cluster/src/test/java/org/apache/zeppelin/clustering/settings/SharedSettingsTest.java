@@ -49,12 +49,23 @@ public class SharedSettingsTest {
   private static final class Server implements LocalSettings {
     final Map<String, String> present = new ConcurrentHashMap<>();
     final List<String> applied = new CopyOnWriteArrayList<>();
+    final Map<String, String> conflicts = new ConcurrentHashMap<>();
     volatile String broken = "";
     volatile CountDownLatch applies = new CountDownLatch(0);
 
     @Override
     public Map<String, String> all() {
       return Map.copyOf(present);
+    }
+
+    @Override
+    public boolean isUntouched(String json) {
+      return json.startsWith("default");
+    }
+
+    @Override
+    public void conflicts(Map<String, String> subjects) {
+      conflicts.putAll(subjects);
     }
 
     @Override
@@ -116,6 +127,30 @@ public class SharedSettingsTest {
     servers.get(1).present.put(REPOSITORY, "of 1");
     startAll();
     awaitEverywhere(Map.of(A, "of 0", B, "of 2", REPOSITORY, "of 1"));
+  }
+
+  /** Each server is the one with the tuned setting for one key: first, second and last. */
+  @Test
+  public void aDefaultNeverReplacesATunedSettingAndOnlyTwoTunedOnesConflict() throws Exception {
+    Map<String, String> expected = new TreeMap<>(Map.of(A, "tuned first"));
+    for (int tuned = 0; tuned < 3; tuned++) {
+      expected.put(B + tuned, "tuned");
+      for (int server = 0; server < 3; server++) {
+        servers.get(server).present.put(B + tuned, server == tuned ? "tuned" : "default" + server);
+      }
+    }
+    servers.get(0).present.put(A, "tuned first");
+    servers.get(1).present.put(A, "tuned first");
+    servers.get(2).present.put(A, "tuned later");
+    for (SharedSettings each : shared) {
+      each.start();
+      // Waits for the comparison.
+      each.version(A, 0);
+    }
+    awaitEverywhere(expected);
+    assertEquals(Map.of(), servers.get(0).conflicts);
+    assertEquals(Map.of(), servers.get(1).conflicts);
+    assertEquals(Map.of(A, "Interpreter a"), servers.get(2).conflicts);
   }
 
   @Test

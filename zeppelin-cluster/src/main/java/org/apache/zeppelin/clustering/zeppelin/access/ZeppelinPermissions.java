@@ -1,16 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.access;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.LocalPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.NoteFiles;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
@@ -56,14 +66,49 @@ public final class ZeppelinPermissions implements LocalPermissions {
     return service;
   }
 
-  /** Returns the note's permissions from Zeppelin's file. A note without an entry is public. */
-  public Permission before(String noteId) {
-    return before.getOrDefault(noteId, Permission.PUBLIC);
+  /** Returns the permissions that this server had without the cluster. Reads a file. */
+  public FormerPermissions before(OriginalFiles originals) {
+    return new FormerPermissions(
+        withStoredIds(read(originals.file(FormerPermissions.FILE))),
+        withStoredIds(before),
+        Files.exists(originals.file(FormerPermissions.MAKE_PUBLIC)));
   }
 
-  /** Returns whether Zeppelin's file had permissions for the note. */
-  public boolean had(String noteId) {
-    return before.containsKey(noteId);
+  /** A note that the import gives another id keeps its permissions. */
+  private static Map<String, Permission> withStoredIds(Map<String, Permission> permissions) {
+    Map<String, Permission> all = new HashMap<>(permissions);
+    permissions.forEach((noteId, each) -> all.putIfAbsent(NoteFiles.storedId(noteId), each));
+    return all;
+  }
+
+  /** Returns no entries if the file is missing or damaged. */
+  private static Map<String, Permission> read(Path file) {
+    if (!Files.exists(file)) {
+      return Map.of();
+    }
+    try {
+      String json = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      JsonObject notes = JsonParser.parseString(json).getAsJsonObject().getAsJsonObject("authInfo");
+      Map<String, Permission> permissions = new HashMap<>();
+      notes.keySet().forEach(id -> permissions.put(id, permission(notes.getAsJsonObject(id))));
+      return permissions;
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("File of permissions not read file={}", file, e);
+      return Map.of();
+    }
+  }
+
+  private static Permission permission(JsonObject entry) {
+    Permission permission = Permission.PUBLIC;
+    for (Kind kind : Kind.values()) {
+      JsonArray array = entry.getAsJsonArray(kind.name().toLowerCase(Locale.ROOT));
+      if (array != null) {
+        Set<String> names = new HashSet<>();
+        array.forEach(name -> names.add(name.getAsString()));
+        permission = permission.with(kind, names);
+      }
+    }
+    return permission;
   }
 
   /** Returns whether the user may run the note with the roles of his login. */

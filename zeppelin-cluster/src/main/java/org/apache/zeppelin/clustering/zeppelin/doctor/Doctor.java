@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.security.ClusterTls;
@@ -20,6 +22,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 
 /** Entry point of the JVM that checks an installation. */
 @TouchesZeppelin("check the settings without starting a server")
@@ -85,6 +88,7 @@ public final class Doctor {
         StartCheck.require(
             zeppelin, Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
         directories(settings, compared);
+        installation(settings);
       }
       Facts facts =
           new FactReader(settings, compared, tls)
@@ -119,6 +123,25 @@ public final class Doctor {
     if (notes.isPresent()) {
       checks.directory("notes", notes.get(), FREE_MIN_BYTES);
     }
+  }
+
+  private void installation(ClusterSettings settings) throws IOException {
+    InstallChecks checks = new InstallChecks(findings);
+    Optional<Path> notes = settings.storage().formerDirectory();
+    if (settings.storage().own() && notes.isPresent()) {
+      ZeppelinConfiguration configuration = settings.zeppelin();
+      boolean needed =
+          !configuration.getShiroPath().isBlank()
+              && configuration
+                  .getString(ConfVars.ZEPPELIN_CONFIG_STORAGE_CLASS)
+                  .endsWith(".LocalConfigStorage");
+      checks.notes(
+          notes.get(),
+          needed
+              ? Optional.of(Path.of(configuration.getNotebookAuthorizationPath(true)))
+              : Optional.empty());
+    }
+    checks.report(new InstallReport(new OriginalFiles(settings.metadata().storageDir())));
   }
 
   private void ports(ClusterSettings settings, PeerChecks peers) throws IOException {

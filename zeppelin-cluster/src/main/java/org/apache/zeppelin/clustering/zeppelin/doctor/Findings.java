@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.words.Words;
 
 /** Collects problems, each with its remedy, and notes about what was not checked. */
 final class Findings {
@@ -15,6 +16,11 @@ final class Findings {
    */
   void problem(String problem, String remedy) {
     problems.add(problem + ". " + remedy + ".");
+  }
+
+  /** Adds sentences that contain the remedy. */
+  void problem(String sentences) {
+    problems.add(Words.printable(sentences));
   }
 
   /** Adds the message of an exception that contains the remedy. */

@@ -49,6 +49,9 @@ public final class GitHistory implements AutoCloseable {
   /** By note id, the newest revision first. */
   private final Map<String, List<Version>> notes = new HashMap<>();
 
+  /** Ids of the notes with more than {@link #MAX_REVISIONS}. */
+  private final Set<String> shortened = new HashSet<>();
+
   /** Null unless the log was read. */
   private Repository repository;
 
@@ -113,12 +116,16 @@ public final class GitHistory implements AutoCloseable {
     return versions;
   }
 
+  /** Returns whether {@link #versions} lacks the oldest revisions of a note. */
+  boolean isShortened(String noteId) {
+    return shortened.contains(noteId);
+  }
+
   private void readLog() throws IOException {
     ObjectId head = repository.resolve(Constants.HEAD);
     if (head == null) {
       return;
     }
-    Set<String> shortened = new HashSet<>();
     try (RevWalk commits = new RevWalk(repository);
         TreeWalk files = new TreeWalk(repository)) {
       commits.setRetainBody(false);
@@ -135,7 +142,7 @@ public final class GitHistory implements AutoCloseable {
           } else {
             files.addTree(commits.parseCommit(commit.getParent(0)).getTree());
           }
-          addChanges(commit.copy(), files, shortened);
+          addChanges(commit.copy(), files);
         }
       }
     }
@@ -147,8 +154,7 @@ public final class GitHistory implements AutoCloseable {
     }
   }
 
-  private void addChanges(ObjectId commit, TreeWalk files, Set<String> shortened)
-      throws IOException {
+  private void addChanges(ObjectId commit, TreeWalk files) throws IOException {
     while (files.next()) {
       String name = files.getNameString();
       if (files.getFileMode(0) != FileMode.MISSING && name.endsWith(NOTE_FILE)) {
@@ -194,6 +200,7 @@ public final class GitHistory implements AutoCloseable {
       repository.close();
       repository = null;
       notes.clear();
+      shortened.clear();
     }
   }
 }

@@ -2,16 +2,21 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.NoteFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -20,7 +25,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.notebook.NoteInfo;
-import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +54,9 @@ public final class NoteImport implements Runnable {
 
   private static final int PUBLISHED_PART = 4;
 
+  /** A server with permissions was in use. Its notes count before the examples of a new one. */
+  private static final int USED = 1_000_000;
+
   private final Metadata metadata;
   private final Servers servers;
   private final OwnNotebookRepo storage;
@@ -58,6 +65,8 @@ public final class NoteImport implements Runnable {
   private final GitHistory history;
   private final NoteCopier copier;
   private final Runnable schedule;
+  private final Optional<Path> directory;
+  private final InstallReport report;
 
   /** Number of notes in the cluster at the begin of the last attempt. */
   private int present;
@@ -71,8 +80,12 @@ public final class NoteImport implements Runnable {
   /** The permissions that Zeppelin's file on this server had at the start. */
   public interface Permissions {
 
-    /** Commits them for notes without committed ones. Notes that the file lacks are public. */
-    void adopt(Collection<String> noteIds) throws IOException;
+    /**
+     * Commits them for notes without committed ones.
+     *
+     * @param paths of all notes of this server, by id
+     */
+    void adopt(Map<String, String> paths) throws IOException;
 
     /** Returns how many of the notes are in the file. */
     int count(Collection<String> noteIds);
@@ -81,6 +94,7 @@ public final class NoteImport implements Runnable {
   /**
    * @param history the revisions in the former storage
    * @param schedule schedules the notes that were imported since its last call, by any server
+   * @param directory of the former storage; empty if it is not on this machine
    */
   public NoteImport(
       Metadata metadata,
@@ -90,7 +104,11 @@ public final class NoteImport implements Runnable {
       TreeChanges changes,
       Permissions permissions,
       GitHistory history,
-      Runnable schedule) {
+      Runnable schedule,
+      Optional<Path> directory,
+      InstallReport report) {
+    this.directory = directory;
+    this.report = report;
     this.metadata = metadata;
     this.servers = servers;
     this.storage = storage;
@@ -98,7 +116,7 @@ public final class NoteImport implements Runnable {
     this.permissions = permissions;
     this.history = history;
     this.schedule = schedule;
-    this.copier = new NoteCopier(metadata, storage, tree, changes, history);
+    this.copier = new NoteCopier(metadata, storage, tree, changes, history, report);
   }
 
   /**
@@ -143,7 +161,7 @@ public final class NoteImport implements Runnable {
       while (!complete) {
         TimeUnit.MILLISECONDS.sleep(attempt() ? WAIT_MILLIS : RETRY_MILLIS);
         complete = isComplete(metadata);
-        // Not only at the end, which one damaged note can delay for days.
+        // Not only at the end, which a server that is off can delay for days.
         schedule.run();
       }
       LOGGER.info("Import of notes completed");
@@ -170,14 +188,15 @@ public final class NoteImport implements Runnable {
 
   private boolean proceed(ImportOrder order) throws IOException {
     if (order.awaited().contains(servers.id())) {
-      Collection<NoteInfo> notes = storage.former().list(AuthenticationInfo.ANONYMOUS).values();
+      Collection<NoteInfo> notes = copier.list();
       List<String> noteIds = notes.stream().map(NoteInfo::getId).collect(Collectors.toList());
       storage.imports(noteIds);
       // A server without notes need not wait for its turn.
       if (order.isCounted(servers.id()) || notes.isEmpty()) {
-        return importMissing(notes, noteIds);
+        return importMissing(notes);
       }
-      int number = notes.size() + permissions.count(noteIds);
+      int permitted = permissions.count(noteIds);
+      int number = notes.size() + permitted + (permitted > 0 ? USED : 0);
       commit(present -> present.counted(servers.id(), number));
     } else if (!order.awaited().equals(awaited)) {
       awaited = order.awaited();
@@ -193,10 +212,11 @@ public final class NoteImport implements Runnable {
   }
 
   /** Returns false if notes are still missing. */
-  private boolean importMissing(Collection<NoteInfo> notes, List<String> noteIds)
-      throws IOException {
+  private boolean importMissing(Collection<NoteInfo> notes) throws IOException {
     // Before the first note: a server that finds a note without permissions makes it public.
-    permissions.adopt(noteIds);
+    Map<String, String> paths = new TreeMap<>();
+    notes.forEach(note -> paths.put(note.getId(), note.getPath()));
+    permissions.adopt(paths);
     List<NoteInfo> toImport = missing(notes);
     if (left == NOT_TRIED && toImport.size() < notes.size()) {
       LOGGER.info(
@@ -205,7 +225,7 @@ public final class NoteImport implements Runnable {
           notes.size());
     }
     if (!toImport.isEmpty()) {
-      history.open();
+      openHistory();
     }
     int published = 0;
     Iterator<NoteInfo> next = toImport.iterator();
@@ -234,12 +254,14 @@ public final class NoteImport implements Runnable {
       left = missing;
       if (missing > 0) {
         LOGGER.error(
-            "Import of notes not complete, retrying. Until then, no note can be removed. If a"
-                + " note is damaged, repair its file or move it out of the former storage notes={}"
+            "Import of notes not complete, retrying. Until then, no note can be removed notes={}"
                 + " missing={}",
             notes.size(),
             missing);
       }
+    }
+    if (missing == 0 && directory.isPresent()) {
+      report.add(new NoteFiles(directory.get()).unlisted(copier.files()));
     }
     if (missing == 0 && commit(present -> present.imported(servers.id()))) {
       LOGGER.info("Notes of this server imported notes={}", notes.size());
@@ -247,7 +269,16 @@ public final class NoteImport implements Runnable {
     return missing == 0;
   }
 
-  /** The notes that are not in the cluster. */
+  private void openHistory() throws IOException {
+    try {
+      history.open();
+    } catch (IOException e) {
+      report.add(List.of(e.getMessage() + "."));
+      throw e;
+    }
+  }
+
+  /** The notes that are not in the cluster, and can still be imported. */
   private List<NoteInfo> missing(Collection<NoteInfo> notes) {
     List<Entry> entries = Blocking.await(metadata.list(Keys.PATH_PREFIX));
     Set<String> keys = entries.stream().map(Entry::getKey).collect(Collectors.toSet());
@@ -258,6 +289,7 @@ public final class NoteImport implements Runnable {
             .collect(Collectors.toList()));
     return notes.stream()
         .filter(note -> !keys.contains(Keys.path(note.getId())))
+        .filter(note -> !copier.isLeftBehind(note.getId()))
         .collect(Collectors.toList());
   }
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.metadata.Members;
@@ -63,11 +65,13 @@ public final class ClusterServices {
   private final RpcServer rpc;
   private final Optional<OwnStorage> storage;
   private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
+  private final InstallReport report;
   private volatile boolean storageFenced;
 
   public ClusterServices(ClusterSettings settings, String release) {
     this.settings = settings;
     this.release = release;
+    this.report = new InstallReport(originals());
     ServerSettings serverSettings = settings.serverSettings();
     this.tls = ClusterTls.open(settings.security());
     this.metadataServer = new MetadataServer(settings.metadata(), tls);
@@ -244,6 +248,15 @@ public final class ClusterServices {
   /** The notes on the disks of the servers; empty if the servers share a storage. */
   public Optional<OwnStorage> storage() {
     return storage;
+  }
+
+  /** Zeppelin's files as they were at the first start. */
+  public OriginalFiles originals() {
+    return new OriginalFiles(settings.metadata().storageDir());
+  }
+
+  public InstallReport report() {
+    return report;
   }
 
   public RetryQueue retries() {

@@ -25,6 +25,9 @@ final class SettingJson {
 
   private static final Gson GSON = new Gson();
 
+  /** Marks the default that a server has given to the cluster. A change by a user lacks it. */
+  private static final String UNTOUCHED = "untouchedDefault";
+
   private final JsonObject json;
 
   private SettingJson(JsonObject json) {
@@ -61,6 +64,17 @@ final class SettingJson {
     return new SettingJson(JsonParser.parseString(text).getAsJsonObject());
   }
 
+  /** Returns the JSON of a setting with the mark of a default. */
+  static String untouched(String text) {
+    JsonObject marked = JsonParser.parseString(text).getAsJsonObject();
+    marked.addProperty(UNTOUCHED, true);
+    return marked.toString();
+  }
+
+  static boolean isUntouched(String text) {
+    return JsonParser.parseString(text).getAsJsonObject().has(UNTOUCHED);
+  }
+
   String name() {
     return json.get("name").getAsString();
   }
@@ -94,6 +108,7 @@ final class SettingJson {
 
   private JsonObject withoutDescriptions() {
     JsonObject copy = json.deepCopy();
+    copy.remove(UNTOUCHED);
     for (Map.Entry<String, JsonElement> property : copy.getAsJsonObject("properties").entrySet()) {
       property.getValue().getAsJsonObject().remove("description");
     }

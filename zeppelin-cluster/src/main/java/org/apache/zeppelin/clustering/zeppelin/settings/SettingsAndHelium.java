@@ -3,8 +3,10 @@ package org.apache.zeppelin.clustering.zeppelin.settings;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
 
@@ -16,8 +18,10 @@ final class SettingsAndHelium implements LocalSettings {
 
   private final LocalSettings settings;
   private final LocalSettings helium;
+  private final InstallReport report;
 
-  SettingsAndHelium(LocalSettings settings, LocalSettings helium) {
+  SettingsAndHelium(LocalSettings settings, LocalSettings helium, InstallReport report) {
+    this.report = report;
     this.settings = settings;
     this.helium = helium;
   }
@@ -31,6 +35,19 @@ final class SettingsAndHelium implements LocalSettings {
     Map<String, String> all = new HashMap<>(settings.all());
     all.putAll(helium.all());
     return all;
+  }
+
+  @Override
+  public boolean isUntouched(String json) {
+    return SettingJson.isUntouched(json);
+  }
+
+  @Override
+  public void conflicts(Map<String, String> subjects) throws IOException {
+    Map<String, String> rest = new HashMap<>(subjects);
+    String packages = rest.remove(Keys.HELIUM_PACKAGES);
+    report.conflicts("helium.json", packages == null ? List.of() : List.of(packages));
+    report.conflicts("interpreter.json", rest.values());
   }
 
   @Override

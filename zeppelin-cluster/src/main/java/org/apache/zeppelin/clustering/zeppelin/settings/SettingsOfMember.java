@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.settings;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.OlderProcesses;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -33,12 +34,13 @@ public final class SettingsOfMember implements AutoCloseable {
       ZeppelinRelease zeppelin,
       ZeppelinHelium helium) {
     this.helium = helium;
+    helium.read(Path.of(services.settings().zeppelin().getHeliumConfPath()));
     this.local = new ZeppelinSettings(settings, groups, zeppelin, older::stopOwn);
     this.shared =
         new SharedSettings(
             services.metadata(),
             services.servers(),
-            new SettingsAndHelium(local, helium),
+            new SettingsAndHelium(local, helium, services.report()),
             services.settings().interpreters().callTimeoutMillis(),
             System::nanoTime);
     this.gateway = new SettingGateway(shared, settings, older);
@@ -67,7 +69,7 @@ public final class SettingsOfMember implements AutoCloseable {
   public void changeHelium(String json) throws IOException {
     boolean first = shared.version(Keys.HELIUM_PACKAGES, 0) == 0;
     try {
-      shared.change(first ? SettingChange.STORE : SettingChange.EDIT, Keys.HELIUM_PACKAGES, json);
+      shared.change(first ? SettingChange.CREATE : SettingChange.EDIT, Keys.HELIUM_PACKAGES, json);
     } catch (IOException e) {
       helium.restore();
       throw e;

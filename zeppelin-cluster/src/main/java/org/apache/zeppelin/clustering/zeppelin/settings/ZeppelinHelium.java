@@ -2,7 +2,10 @@
 package org.apache.zeppelin.clustering.zeppelin.settings;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,8 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.helium.Helium;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the cluster's Helium configuration to this server's Zeppelin: which packages are enabled,
@@ -20,6 +25,8 @@ import org.apache.zeppelin.helium.Helium;
  */
 @TouchesZeppelin("do to Helium packages what the cluster decided")
 public final class ZeppelinHelium implements LocalSettings {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinHelium.class);
 
   private final ThreadFlag following = new ThreadFlag();
   private volatile Helium helium;
@@ -60,6 +67,20 @@ public final class ZeppelinHelium implements LocalSettings {
     }
   }
 
+  /** Reads helium.json, so that it counts before the first use of Helium on this server. */
+  void read(Path file) {
+    try {
+      if (helium == null && Files.exists(file)) {
+        String json = JsonParser.parseString(Files.readString(file)).getAsJsonObject().toString();
+        // Fails if the file has another structure.
+        Packages.parse(json);
+        mine = json;
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Helium packages of this server not read file={}", file, e);
+    }
+  }
+
   /** True while the calling thread applies a committed change. */
   public boolean following() {
     return following.isSet();
@@ -72,21 +93,21 @@ public final class ZeppelinHelium implements LocalSettings {
 
   /** Undoes a user's change on this server that could not be committed. */
   void restore() throws IOException {
-    if (committed != null) {
-      follow(committed);
-    }
+    follow(Objects.requireNonNullElse(committed, "{}"));
   }
 
   @Override
   public Map<String, String> all() {
-    return helium == null ? Map.of() : Map.of(Keys.HELIUM_PACKAGES, mine);
+    // An empty configuration would replace that of a server that starts later.
+    boolean empty = Packages.parse(mine).sameAs(Packages.parse("{}"));
+    return empty ? Map.of() : Map.of(Keys.HELIUM_PACKAGES, mine);
   }
 
   @Override
   public boolean has(String key, Optional<String> json) {
     // Also stores the committed configuration for the case that Helium is not created yet.
     committed = json.orElse("{}");
-    return helium == null || Packages.parse(committed).sameAs(Packages.parse(mine));
+    return Packages.parse(committed).sameAs(Packages.parse(mine));
   }
 
   @Override

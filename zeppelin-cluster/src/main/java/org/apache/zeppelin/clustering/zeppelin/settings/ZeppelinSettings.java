@@ -64,7 +64,14 @@ final class ZeppelinSettings implements LocalSettings {
   public Map<String, String> all() {
     Map<String, String> all = new HashMap<>();
     for (InterpreterSetting setting : settings.get()) {
-      all.put(Keys.setting(setting.getId()), SettingJson.of(setting).toString());
+      SettingJson json = SettingJson.of(setting);
+      // Zeppelin creates a setting from each template, with the name of the template.
+      InterpreterSetting template = settings.getInterpreterSettingTemplates().get(setting.getId());
+      boolean untouched =
+          template != null && json.sameAs(SettingJson.of(new InterpreterSetting(template)));
+      all.put(
+          Keys.setting(setting.getId()),
+          untouched ? SettingJson.untouched(json.toString()) : json.toString());
     }
     for (RemoteRepository repository : settings.getRepositories()) {
       if (!OWN_REPOSITORIES.contains(repository.getId())) {

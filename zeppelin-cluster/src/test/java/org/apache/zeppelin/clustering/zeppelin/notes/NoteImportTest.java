@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -42,18 +44,23 @@ import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.eclipse.jgit.lib.ObjectId;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 public class NoteImportTest {
 
   private static final String SERVER = "a:1";
   private static final String OTHER = "b:1";
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final Metadata metadata = mock(Metadata.class);
   private final OwnNotebookRepo storage = mock(OwnNotebookRepo.class);
@@ -100,8 +107,8 @@ public class NoteImportTest {
         changes,
         new NoteImport.Permissions() {
           @Override
-          public void adopt(Collection<String> noteIds) {
-            steps.add("permissions " + noteIds);
+          public void adopt(Map<String, String> paths) {
+            steps.add("permissions " + paths.keySet());
           }
 
           @Override
@@ -110,7 +117,13 @@ public class NoteImportTest {
           }
         },
         history,
-        () -> {});
+        () -> {},
+        Optional.empty(),
+        report());
+  }
+
+  private InstallReport report() {
+    return new InstallReport(new OriginalFiles(folder.getRoot().toPath()));
   }
 
   private String requireSession() {
@@ -246,8 +259,32 @@ public class NoteImportTest {
   @Test
   public void aNoteWhoseIdIsNoFileNameIsNotSentToOtherServers() {
     notes.put("n1 (1)", new NoteInfo("n1 (1)", "/copy"));
-    assertFalse(imports.attempt());
-    assertEquals(List.of("/one", "/two"), paths());
+    assertTrue(imports.attempt());
+    assertEquals(List.of("/one", "/copy", "/two"), paths());
+    assertTrue(steps.toString(), steps.stream().skip(1).allMatch(SegmentStore::isNoteId));
+  }
+
+  @Test
+  public void aFileThatStaysUnreadableIsReportedAndTheImportEnds() throws IOException {
+    damaged.add("n1");
+    for (int read = 1; read < NoteCopier.MAX_READS; read++) {
+      assertFalse(imports.attempt());
+      assertEquals(List.of(), report().lines());
+    }
+    assertTrue(imports.attempt());
+    NoteImport.requireComplete(metadata);
+    assertEquals(1, report().lines().size());
+    assertTrue(report().lines().get(0).startsWith("one_n1.zpln cannot be imported"));
+  }
+
+  @Test
+  public void aUsedServerImportsBeforeOneWithMoreExamples() throws IOException {
+    toImport(Map.of(SERVER, -1, OTHER, -1));
+    Map<String, NoteInfo> examples = notes("e1", "/example", "e2", "/second", "e3", "/third");
+    NoteImport fresh = create(SERVER, mock(OwnNotebookRepo.class), examples, 0);
+    NoteImport used = create(OTHER, mock(OwnNotebookRepo.class), notes("e1", "/ours"), 1);
+    List.of(fresh, used, fresh, used, fresh).forEach(NoteImport::attempt);
+    assertEquals(List.of("/ours", "/second", "/third"), paths());
   }
 
   @Test

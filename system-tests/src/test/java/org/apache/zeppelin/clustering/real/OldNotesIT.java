@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests the import of a directory with copied, damaged and oddly named notes. */
+public class OldNotesIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final String OWN_STORAGE = "zeppelin.cluster.notes.storage=auto";
+  private static final List<String> LEFT_BEHIND =
+      List.of(
+          "Cut_2CUT00001.zpln",
+          "Empty_2EMPTY001.zpln",
+          "2OLD00001/note.json",
+          "Twin_2TWIN0001.zpln",
+          "nameless.zpln");
+
+  private static Path server;
+  private static RealCluster cluster;
+  private static String revision;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    Path dir = FOLDER.newFolder("cluster").toPath();
+    server = dir.resolve("n1");
+    writeOddNotes(server.resolve("notebook"));
+    revision = OldNotes.writeCopy(server.resolve("notebook"));
+    cluster = RealCluster.up(dir, 1, "--set", OWN_STORAGE);
+    cluster.await(
+        "the imported notes",
+        () -> cluster.get(1, "/notebook").toString(),
+        notes -> notes.contains(OldNotes.COPY));
+  }
+
+  @AfterClass
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static void writeOddNotes(Path notebook) throws IOException {
+    OldNotes.write(notebook, "Plan_2A94M5J1Z.zpln", "2A94M5J1Z", "plan");
+    OldNotes.write(notebook, "Plan_2A94M5J1Z (1).zpln", "2A94M5J1Z", "second plan");
+    OldNotes.write(notebook, "a/Twin_2TWIN0001.zpln", "2TWIN0001", "twin");
+    OldNotes.write(notebook, "b/Twin_2TWIN0001.zpln", "2TWIN0001", "twin");
+    OldNotes.write(notebook, "2OLD00001/note.json", "2OLD00001", "of 0.8");
+    OldNotes.write(notebook, "nameless.zpln", "2NAMELESS", "no id in the name");
+    Files.writeString(notebook.resolve("Cut_2CUT00001.zpln"), "{\"paragraphs\":[{\"text\":\"sec");
+    Files.writeString(notebook.resolve("Empty_2EMPTY001.zpln"), "");
+  }
+
+  @Test
+  public void aRevisionWithTheIdOfAnotherNoteIsRestoredToItsOwnNote() throws Exception {
+    OldNotes.assertRestoresOnlyTheCopy(cluster, revision);
+  }
+
+  @Test
+  public void anOddlyNamedFileIsImportedWithItsHistory() throws Exception {
+    List<String> plans = new ArrayList<>();
+    for (JsonElement note : cluster.get(1, "/notebook").getAsJsonArray()) {
+      String id = note.getAsJsonObject().get("id").getAsString();
+      if (note.getAsJsonObject().get("path").getAsString().startsWith("/Plan")) {
+        plans.add(OldNotes.text(cluster, id) + " " + OldNotes.revisions(cluster, id));
+      }
+    }
+    plans.sort(null);
+    assertEquals(List.of("plan 1", "second plan 1"), plans);
+  }
+
+  @Test
+  public void theImportEndsAndListsWhatItLeftBehindUntilTheReportIsMoved() throws Exception {
+    cluster.awaitOnline(1);
+    String removed = cluster.note(1, "removed");
+    assertEquals(200, cluster.call(1, "DELETE", "/notebook/" + removed, null).statusCode());
+
+    cluster.await("the report", this::health, all -> LEFT_BEHIND.stream().allMatch(all::contains));
+    assertListed(assertThrows(IOException.class, () -> CommandLine.run(cluster, 1, "status")));
+    assertListed(assertThrows(IOException.class, () -> doctor(server.resolve("conf"))));
+
+    Path report = server.resolve("raft/before-cluster/report.txt");
+    Files.move(report, report.resolveSibling("read.txt"));
+    cluster.await("no report", this::health, all -> !all.contains(".zpln"));
+  }
+
+  @Test
+  public void doctorListsTheFilesBeforeTheFirstStart() throws Exception {
+    Path unused = FOLDER.newFolder("unused").toPath();
+    writeOddNotes(unused.resolve("notebook"));
+    Path conf = Files.createDirectory(unused.resolve("conf"));
+    Files.writeString(
+        conf.resolve("zeppelin-site.xml"),
+        Files.readString(server.resolve("conf/zeppelin-site.xml"))
+            .replace(server.toString(), unused.toString()));
+    assertListed(assertThrows(IOException.class, () -> doctor(conf)));
+  }
+
+  @Test
+  public void withoutTheFileOfPermissionsNotesAreLockedUntilItIsSupplied() throws Exception {
+    Path dir = FOLDER.newFolder("with-logins").toPath();
+    OldNotes.writeCopy(dir.resolve("n1/notebook"));
+    Path shiro = FOLDER.newFile().toPath();
+    Logins.write(shiro);
+    String[] options = {"--shiro", shiro.toString(), "--set", OWN_STORAGE};
+    try (RealCluster guarded = RealCluster.up(dir, 1, options)) {
+      RealCluster ann = guarded.asSoonAsPossible(1, "ann", "spring");
+      ann.awaitOnline(1);
+      assertEquals(403, status(ann, OldNotes.ORIGINAL));
+      String health = ann.get(1, "/cluster/status").toString();
+      assertTrue(health, health.contains("2 notes are locked"));
+
+      // Zeppelin writes its own file of permissions at the end.
+      guarded.script("stop", "1");
+      OldNotes.writePublic(dir.resolve("n1/raft/before-cluster"), OldNotes.COPY);
+      guarded.script("start", "1");
+      RealCluster again = guarded.asSoonAsPossible(1, "ann", "spring");
+      again.await("the unlocked note", () -> status(again, OldNotes.COPY), code -> code == 200);
+      assertEquals(403, status(again, OldNotes.ORIGINAL));
+    }
+  }
+
+  private static int status(RealCluster user, String note)
+      throws IOException, InterruptedException {
+    return user.call(1, "GET", "/notebook/" + note, null).statusCode();
+  }
+
+  private String health() throws IOException, InterruptedException {
+    return cluster.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
+  }
+
+  private static void assertListed(IOException failure) {
+    String output = failure.getMessage();
+    LEFT_BEHIND.forEach(file -> assertTrue(file + " in " + output, output.contains(file)));
+    assertFalse(output, output.contains("Plan_"));
+  }
+
+  private static void doctor(Path conf) throws IOException, InterruptedException {
+    cluster.execute(
+        List.of(
+            "env",
+            "ZEPPELIN_CONF_DIR=" + conf,
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-jar",
+            System.getProperty("cluster.jar"),
+            "doctor",
+            System.getProperty("cluster.zeppelin", "").isEmpty()
+                ? System.getProperty("zeppelin.home")
+                : System.getProperty("cluster.zeppelin")));
+  }
+}

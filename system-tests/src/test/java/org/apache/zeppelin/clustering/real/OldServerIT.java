@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Tests that the files of a used server count although a fresh server has started first. The
+ * servers share the directory of notes, so the fresh one finds notes without their permissions.
+ */
+public class OldServerIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final Gson GSON = new Gson();
+  private static final String SHIRO =
+      "[users]\nann = spring, admin\nbob = autumn\n[main]\n"
+          + "sessionManager = org.apache.shiro.web.session.mgt.DefaultWebSessionManager\n"
+          + "securityManager.sessionManager = $sessionManager\nshiro.loginUrl = /api/login\n"
+          + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n";
+
+  private static RealCluster cluster;
+  private static RealCluster ann;
+  private static RealCluster bob;
+  private static Path copies;
+  private static String revision;
+  private static Map<String, String> oldFiles;
+  private static int statusWithoutPermissions;
+  private static String healthWithoutPermissions;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    Path dir = FOLDER.newFolder("cluster").toPath();
+    revision = OldNotes.writeCopy(dir.resolve("notebook"));
+    Path shiro = Files.writeString(FOLDER.newFile().toPath(), SHIRO);
+    cluster = RealCluster.up(dir, 2, "--shared-storage", "--shiro", shiro.toString());
+    logIn();
+    ann.changeSetting(1, "md", md -> ZeppelinClient.setProperty(md, "tuned", "in the cluster"));
+    ann.put(1, "/credential", Map.of("entity", "db", "username", "new", "password", "new"));
+    statusWithoutPermissions = status(bob, OldNotes.ORIGINAL);
+    healthWithoutPermissions = health();
+
+    // Server 2 returns as a server that starts with the module for the first time.
+    cluster.script("kill", "2");
+    Path conf = dir.resolve("n2/conf");
+    copies = dir.resolve("n2/raft/before-cluster");
+    if (Files.exists(copies)) {
+      Files.move(copies, dir.resolve("of-the-first-start"));
+    }
+    oldFiles = oldFiles(Files.readString(conf.resolve("interpreter.json")));
+    for (Map.Entry<String, String> file : oldFiles.entrySet()) {
+      Files.writeString(conf.resolve(file.getKey()), file.getValue());
+    }
+    cluster.script("start", "2");
+    logIn();
+  }
+
+  private static void logIn() throws IOException, InterruptedException {
+    ann = cluster.asSoonAsPossible(2, "ann", "spring");
+    ann.awaitOnline(2);
+    bob = cluster.asSoonAsPossible(2, "bob", "autumn");
+  }
+
+  private static Map<String, String> oldFiles(String defaults) {
+    JsonObject settings = GSON.fromJson(defaults, JsonObject.class);
+    for (String name : List.of("md", "sample")) {
+      JsonObject setting = settings.getAsJsonObject("interpreterSettings").getAsJsonObject(name);
+      ZeppelinClient.setProperty(setting, "tuned", "for years");
+    }
+    List<String> owner = List.of("ann");
+    Map<String, List<String>> anns =
+        Map.of("owners", owner, "readers", owner, "writers", owner, "runners", owner);
+    Map<String, Object> credentials =
+        Map.of("userCredentials", Map.of("db", Map.of("username", "old", "password", "old")));
+    return Map.of(
+        "interpreter.json",
+        settings.toString(),
+        "notebook-authorization.json",
+        GSON.toJson(Map.of("authInfo", Map.of(OldNotes.ORIGINAL, anns, OldNotes.COPY, Map.of()))),
+        "credentials.json",
+        GSON.toJson(Map.of("credentialsMap", Map.of("ann", credentials, "bob", credentials))),
+        "helium.json",
+        "{\"enabled\":{},\"packageConfig\":{\"map\":{\"zoom\":\"for years\"}}}");
+  }
+
+  @AfterClass
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static int status(RealCluster user, String note)
+      throws IOException, InterruptedException {
+    return user.call(1, "GET", "/notebook/" + note, null).statusCode();
+  }
+
+  private static String health() throws IOException, InterruptedException {
+    return ann.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
+  }
+
+  @Test
+  public void notesAreLockedUntilAServerHasTheirPermissions() throws Exception {
+    assertEquals(403, statusWithoutPermissions);
+    assertTrue(healthWithoutPermissions, healthWithoutPermissions.contains("2 notes are locked"));
+    ann.await("the permissions", () -> status(ann, OldNotes.ORIGINAL), status -> status == 200);
+    assertEquals(403, status(bob, OldNotes.ORIGINAL));
+    assertEquals(200, status(bob, OldNotes.COPY));
+    assertFalse(health(), health().contains("locked"));
+  }
+
+  @Test
+  public void tunedSettingsReplaceDefaultsAndConflictsAreReported() throws Exception {
+    ann.await(
+        "the tuned setting on the fresh server",
+        () -> ann.setting(1, "sample").toString(),
+        setting -> setting.contains("for years"));
+    ann.await(
+        "the conflicts",
+        OldServerIT::health,
+        all -> all.contains("Interpreter md") && all.contains("credentials of user ann"));
+    assertFalse(health(), health().contains("sample") || health().contains("bob"));
+    assertTrue(ann.setting(1, "md").toString().contains("in the cluster"));
+    bob.await(
+        "credentials without a conflict",
+        () -> bob.get(1, "/credential").toString(),
+        stored -> stored.contains("old"));
+    ann.await(
+        "the configuration of Helium on the fresh server",
+        () -> ann.raw(1, "/helium/config"),
+        configuration -> configuration.contains("for years"));
+  }
+
+  @Test
+  public void theFilesAreKeptAsTheyWere() throws Exception {
+    for (Map.Entry<String, String> file : oldFiles.entrySet()) {
+      assertEquals(file.getValue(), Files.readString(copies.resolve(file.getKey())));
+    }
+  }
+
+  @Test
+  public void aRevisionWithTheIdOfAnotherNoteIsRestoredToItsOwnNote() throws Exception {
+    ann.await("the permissions", () -> status(ann, OldNotes.COPY), status -> status == 200);
+    OldNotes.assertRestoresOnlyTheCopy(ann, revision);
+  }
+}

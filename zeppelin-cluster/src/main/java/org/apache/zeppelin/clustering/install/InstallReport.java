@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.install;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists what the cluster did not take over from this server, one sentence in each line of a file.
+ * The metadata has the first lines, so that every server can show them. An administrator ends the
+ * warning by renaming the file. Thread safe.
+ */
+public final class InstallReport {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(InstallReport.class);
+  private static final String NAME = "report.txt";
+  private static final int SHOWN_LINES = 50;
+  private static final int LINE_CHARS = 1_000;
+
+  private final OriginalFiles files;
+
+  public InstallReport(OriginalFiles files) {
+    this.files = files;
+  }
+
+  public Path file() {
+    return files.file(NAME);
+  }
+
+  /** Returns no lines if there is no report. */
+  public List<String> lines() throws IOException {
+    try {
+      return new String(Files.readAllBytes(file()), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.isBlank())
+          .collect(Collectors.toList());
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  /** Adds the sentences that the report lacks, and writes it to disk. */
+  public synchronized void add(Collection<String> sentences) throws IOException {
+    Set<String> lines = new LinkedHashSet<>(lines());
+    boolean changed = false;
+    for (String sentence : sentences) {
+      String line = Words.printable(sentence.substring(0, Math.min(sentence.length(), LINE_CHARS)));
+      if (lines.add(line)) {
+        LOGGER.warn("Not taken over by the cluster report={} reason={}", file(), line);
+        changed = true;
+      }
+    }
+    if (changed) {
+      files.write(NAME, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  /**
+   * Adds the conflicts of the first comparison of one of Zeppelin's files with the cluster. At
+   * later starts, a difference only means that the file is out of date.
+   *
+   * @param name of the file
+   * @param subjects what differs, such as {@code Interpreter spark}
+   */
+  public synchronized void conflicts(String name, Collection<String> subjects) throws IOException {
+    String compared = ".compared-" + name;
+    if (Files.exists(files.file(compared))) {
+      return;
+    }
+    add(
+        subjects.stream()
+            .sorted()
+            .map(
+                subject ->
+                    subject
+                        + ": the cluster already had other values, and keeps them. Those of this"
+                        + " server are in "
+                        + files.file(name)
+                        + ".")
+            .collect(Collectors.toList()));
+    files.write(compared, new byte[0]);
+  }
+
+  /** Commits the report if it has changed. After a failure, the next call tries again. */
+  public void publish(Metadata metadata) {
+    try {
+      List<String> all = lines();
+      List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), SHOWN_LINES)));
+      if (all.size() > shown.size()) {
+        shown.add("The report has " + Words.count(all.size() - shown.size(), "more line") + ".");
+      }
+      String key = key(metadata.serverId());
+      EntryValue value =
+          EntryValue.lock(new LockEntry(file().toString(), String.join("\n", shown)));
+      metadata.update(
+          metadata.local().get(key),
+          entry ->
+              shown.equals(entry.map(InstallReport::linesOf).orElse(List.of()))
+                  ? List.of()
+                  : List.of(EntryCommands.set(key, EntryCommands.version(entry), value)));
+    } catch (IOException | MetadataException e) {
+      LOGGER.debug("Report not published file={}", file(), e);
+    }
+  }
+
+  /** Returns the lines that a server has published; none if it has no report. */
+  public static List<String> published(MetadataView view, String server) {
+    return view.get(key(server)).map(InstallReport::linesOf).orElse(List.of());
+  }
+
+  /** Returns the path of a published report on the machine of its server. */
+  public static String publishedFile(MetadataView view, String server) {
+    return view.read(key(server), entry -> entry.getValue().getLock().getOwner()).orElse(NAME);
+  }
+
+  /**
+   * The entry locks nothing: its two texts are the path and the lines. Every format can store it,
+   * and former releases do not read it.
+   */
+  private static String key(String server) {
+    return Keys.LOCK_PREFIX + "report/" + server;
+  }
+
+  private static List<String> linesOf(Entry entry) {
+    return entry.getValue().getLock().getOwnerSession().lines().collect(Collectors.toList());
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.install;
+
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
+
+/**
+ * The files in a directory of notes. Finds those that Zeppelin does not list or cannot open. Each
+ * finding is a sentence with the file, the reason and the remedy.
+ */
+public final class NoteFiles {
+
+  public static final String DAMAGED =
+      "the file is not the JSON of a note. Repair it, and import it on Zeppelin's start page";
+
+  private static final String SUFFIX = ".zpln";
+  private static final String OLD_NAME = "note.json";
+  private static final String IMPORT = "Import it on Zeppelin's start page";
+  private static final int KEPT_CHARS = 20;
+
+  private final Path directory;
+
+  /** Paths below the directory, by note id. */
+  private final Map<String, List<Path>> notes = new TreeMap<>();
+
+  private final List<Path> oldLayout = new ArrayList<>();
+  private final List<String> findings = new ArrayList<>();
+
+  /** Lists the directory. Like Zeppelin, it follows links and skips hidden files. */
+  public NoteFiles(Path directory) throws IOException {
+    this.directory = directory;
+    if (Files.isDirectory(directory)) {
+      Files.walkFileTree(
+          directory, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new Visitor());
+    }
+  }
+
+  /** Returns the id under which the cluster stores a note. It differs only for an odd id. */
+  public static String storedId(String noteId) {
+    if (SegmentStore.isNoteId(noteId)) {
+      return noteId;
+    }
+    String letters = noteId.replaceAll("[^A-Za-z0-9]", "");
+    UUID hash = UUID.nameUUIDFromBytes(noteId.getBytes(StandardCharsets.UTF_8));
+    return letters.substring(0, Math.min(letters.length(), KEPT_CHARS))
+        + String.format("%08X", (int) hash.getLeastSignificantBits());
+  }
+
+  /** Returns the name of a note's file, relative to the directory. */
+  public static String name(String noteId, String notePath) {
+    return notePath.replaceFirst("^/", "") + "_" + noteId + SUFFIX;
+  }
+
+  public static String finding(Object file, String reason) {
+    return file + " cannot be imported: " + reason + ".";
+  }
+
+  /** The files of all notes, relative to the directory. */
+  public List<Path> all() {
+    return notes.values().stream().flatMap(List::stream).collect(Collectors.toList());
+  }
+
+  /**
+   * Finds the files that Zeppelin does not list.
+   *
+   * @param listed the {@link #name names} that Zeppelin lists; empty if they are not known
+   */
+  public List<String> unlisted(Set<String> listed) {
+    List<String> all = new ArrayList<>(findings);
+    notes.forEach(
+        (noteId, files) -> {
+          for (Path file : files) {
+            if (files.size() > 1 && !listed.contains(file.toString())) {
+              String reason = " files have the id " + noteId + ", and Zeppelin shows only one. ";
+              all.add(finding(file, files.size() + reason + "Import the others on its start page"));
+            }
+          }
+        });
+    for (Path file : oldLayout) {
+      // Zeppelin's converter can leave the old file beside the new one.
+      if (!notes.containsKey(file.getParent().getFileName().toString())) {
+        all.add(finding(file, "the file has the layout of Zeppelin 0.8. " + IMPORT));
+      }
+    }
+    Collections.sort(all);
+    return all;
+  }
+
+  /** Reads all notes, and finds those that cannot be read or are not JSON. */
+  public List<String> damaged() {
+    List<String> damaged = new ArrayList<>();
+    for (Path file : all()) {
+      try (Reader text =
+          new InputStreamReader(
+              Files.newInputStream(directory.resolve(file)), StandardCharsets.UTF_8)) {
+        if (!JsonParser.parseReader(text).isJsonObject()) {
+          damaged.add(finding(file, DAMAGED));
+        }
+      } catch (JsonParseException e) {
+        damaged.add(finding(file, DAMAGED));
+      } catch (IOException e) {
+        damaged.add(finding(file, unreadable(e)));
+      }
+    }
+    return damaged;
+  }
+
+  public static String unreadable(Exception failure) {
+    return "the file cannot be read (" + failure + "). " + IMPORT;
+  }
+
+  private void add(Path file) {
+    String path = file.toString();
+    if (path.endsWith(SUFFIX) && path.contains("_")) {
+      String noteId = path.substring(path.lastIndexOf('_') + 1, path.length() - SUFFIX.length());
+      notes.computeIfAbsent(noteId, id -> new ArrayList<>()).add(file);
+    } else if (path.endsWith(SUFFIX)) {
+      findings.add(finding(file, "the name does not end with '_', an id and '.zpln'. " + IMPORT));
+    } else if (file.endsWith(OLD_NAME) && file.getParent() != null) {
+      oldLayout.add(file);
+    }
+  }
+
+  private final class Visitor extends SimpleFileVisitor<Path> {
+    private boolean isHidden(Path path) {
+      return !path.equals(directory) && path.getFileName().toString().startsWith(".");
+    }
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+      return isHidden(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      if (!isHidden(file)) {
+        add(directory.relativize(file));
+      }
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) {
+      if (!isHidden(file)) {
+        findings.add(finding(directory.relativize(file), unreadable(failure)));
+      }
+      return FileVisitResult.CONTINUE;
+    }
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.web.Statement.Level;
+import org.apache.zeppelin.clustering.words.Words;
+
+/** The part of {@link Health} about what the cluster did not take over. Pure functions. */
+final class InstallHealth {
+
+  private InstallHealth() {}
+
+  /**
+   * Only the steps name files and users, because only administrators see the steps.
+   *
+   * @param names names of the members in sentences, by id
+   */
+  static List<Statement> of(MetadataView view, Map<String, String> names) {
+    List<Statement> statements = new ArrayList<>();
+    long locked = FormerPermissions.lockedNotes(view);
+    if (locked > 0) {
+      statements.add(
+          Statement.of(
+              Level.WARNING,
+              Words.count(locked, "note")
+                  + (locked == 1 ? " is" : " are")
+                  + " locked: the file of permissions was not found.",
+              "Nobody can open a locked note, because it may be private.",
+              "If the former server has not joined the cluster yet, start it.",
+              "Otherwise copy its "
+                  + FormerPermissions.FILE
+                  + " to the folder "
+                  + OriginalFiles.DIRECTORY
+                  + " in zeppelin.cluster.dir of one server, and restart this server.",
+              "To make all locked notes public, create the empty file "
+                  + FormerPermissions.MAKE_PUBLIC
+                  + " in that folder, and restart the server."));
+    }
+    new TreeMap<>(names)
+        .forEach(
+            (server, name) -> {
+              List<String> steps = new ArrayList<>(InstallReport.published(view, server));
+              if (!steps.isEmpty()) {
+                steps.add(
+                    "To end this warning, rename "
+                        + InstallReport.publishedFile(view, server)
+                        + " on "
+                        + name
+                        + ".");
+                statements.add(
+                    Statement.of(
+                        Level.WARNING,
+                        "The cluster did not take over everything from " + name + ".",
+                        "Users can miss some notes or settings. The files are still on that server.",
+                        steps.toArray(new String[0])));
+              }
+            });
+    return statements;
+  }
+}
