@@ -306,6 +306,23 @@
       use it as its zeppelin.notebook.dir. If empty, there is no copy.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.backup.dir</name>
+    <value></value>
+    <description>Directory to which this server writes scheduled backups, relative to Zeppelin's
+      home. Use another disk. If empty, there are none. Not used with a shared storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.backup.interval.ms</name>
+    <value>86400000</value>
+    <description>Time between scheduled backups, in milliseconds.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.backup.kept</name>
+    <value>2</value>
+    <description>Number of scheduled backups that are kept, at least 2. Each backup replaces the
+      oldest one.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.notes.free.min.bytes</name>
     <value>1073741824</value>
     <description>Free disk space, in bytes, that is reserved for the metadata of the cluster. With

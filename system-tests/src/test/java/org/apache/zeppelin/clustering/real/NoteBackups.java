@@ -40,7 +40,11 @@ final class NoteBackups {
 
   /** Writes a backup on server 1. */
   void write(RealCluster admin, String name) throws IOException, InterruptedException {
-    HttpResponse<String> response = request(admin, name);
+    HttpResponse<String> response =
+        admin.await(
+            "the end of the import",
+            () -> request(admin, name),
+            answer -> !answer.body().contains("the import of the notes has not ended"));
     assertEquals(response.body(), 200, response.statusCode());
   }
 

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes all notes and their permissions to a directory on the disk of one server, unless the"
-          + " servers share a storage.",
+      "Writes all notes, revisions, permissions, interpreter settings and credentials to a"
+          + " directory on the disk of one server, unless the servers share a storage.",
       "This is the server at the first address of --url. Do not use the address of a load"
           + " balancer."
     })
@@ -27,8 +27,9 @@ final class BackupCommand extends ClusterCommand {
 
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
-    client.postToFirst("backup", Json.object("directory", directory), TIMEOUT);
-    say("The backup in " + directory + " is complete.");
+    say(
+        client.postToFirst("backup", Json.object("directory", directory), TIMEOUT),
+        "The backup in " + directory + " is complete.");
     return ExitStatus.OK;
   }
 }

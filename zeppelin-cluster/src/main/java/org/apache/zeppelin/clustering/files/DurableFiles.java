@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 
 /**
  * Writes files so that they survive a power loss. To create or replace a file, {@link #write} the
@@ -42,6 +43,18 @@ public class DurableFiles {
         file.write(left);
       }
       flush(file);
+    }
+  }
+
+  /** Creates or replaces a file that only the current user can read, in one step. */
+  public void replace(Path file, byte[] content) throws IOException {
+    Path unfinished = Files.createFile(file.resolveSibling(".unfinished-" + UUID.randomUUID()));
+    try {
+      PrivateFiles.make(unfinished);
+      write(unfinished, content);
+      move(unfinished, file);
+    } finally {
+      Files.deleteIfExists(unfinished);
     }
   }
 

@@ -49,6 +49,7 @@ public final class SegmentStore {
   private final Path unfinished;
   private final DiskReserve reserve;
   private final DurableFiles disk;
+  private final boolean readOnly;
 
   /**
    * Each lock protects the directories of some notes. A name in a directory is visible to other
@@ -68,11 +69,16 @@ public final class SegmentStore {
     this(directory, freeMinBytes, new DurableFiles());
   }
 
-  SegmentStore(Path directory, long freeMinBytes, DurableFiles disk) throws IOException {
+  private SegmentStore(Path directory, long freeMinBytes, DurableFiles disk, boolean readOnly) {
     this.directory = directory;
     this.unfinished = directory.resolve(UNFINISHED);
     this.reserve = new DiskReserve(directory, freeMinBytes);
     this.disk = disk;
+    this.readOnly = readOnly;
+  }
+
+  SegmentStore(Path directory, long freeMinBytes, DurableFiles disk) throws IOException {
+    this(directory, freeMinBytes, disk, false);
     Files.createDirectories(directory.toAbsolutePath().getParent());
     disk.createDirectory(directory);
     disk.createDirectory(unfinished);
@@ -83,6 +89,11 @@ public final class SegmentStore {
     // changed the first of these directories, and each new note the second.
     disk.flushNames(unfinished);
     disk.flushNames(directory);
+  }
+
+  /** Returns a store for reading only. It creates no directory, and renames no damaged file. */
+  public static SegmentStore readOnly(Path directory) {
+    return new SegmentStore(directory, 0, new DurableFiles(), true);
   }
 
   private static List<Path> files(Path directory) throws IOException {
@@ -134,6 +145,20 @@ public final class SegmentStore {
       SegmentId.ofFile(name).ifPresent(segments::add);
     }
     return segments;
+  }
+
+  /** The segments of a note, with the lengths and checksums that their files have now. */
+  public List<SegmentRef> present(String noteId) throws IOException {
+    List<SegmentRef> present = new ArrayList<>();
+    for (SegmentId id : segments(noteId)) {
+      Path file = file(noteId, id);
+      synchronized (locks.of(noteId)) {
+        if (file.toFile().length() > 0 && Files.isReadable(file)) {
+          present.add(new SegmentRef(id, Files.size(file), Sha256.of(file)));
+        }
+      }
+    }
+    return present;
   }
 
   /** True if the segment is on disk. Its content is not checked. */
@@ -266,6 +291,9 @@ public final class SegmentStore {
     Path file = requireFile(noteId, segment);
     if (matches(file, segment)) {
       return;
+    }
+    if (readOnly) {
+      throw new SegmentMissingException(segment, "Segment " + file + " is damaged");
     }
     synchronized (locks.of(noteId)) {
       // Another thread may have stored a copy or renamed the file.

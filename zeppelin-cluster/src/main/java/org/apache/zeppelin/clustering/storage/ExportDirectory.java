@@ -13,10 +13,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.slf4j.Logger;
@@ -41,10 +40,8 @@ final class ExportDirectory {
   /** Each file has its own name: another server can write to the same directory by mistake. */
   private static final String UNFINISHED = ".unfinished-";
 
-  private static final String NOTE_FILE = ".zpln";
-
   /** Has the files of removed notes. Zeppelin ignores folders whose names start with a dot. */
-  private static final String REMOVED = ".removed";
+  static final String REMOVED = ".removed";
 
   private final Path directory;
   private final long freeMinBytes;
@@ -52,6 +49,9 @@ final class ExportDirectory {
   private final Map<String, Copy> copies = new HashMap<>();
   private boolean opened;
   private long newestMillis;
+
+  /** As in the file of the paths; null until this object has written it. */
+  private Map<String, String> paths;
 
   /** The file of a note. */
   private static final class Copy {
@@ -97,11 +97,11 @@ final class ExportDirectory {
     if (present.stream().allMatch(marker::equals)) {
       Files.writeString(marker, store);
     }
-    boolean own = Files.exists(marker) && Files.readString(marker).equals(store);
+    boolean own = isCopyOf(directory, store);
     newestMillis = own ? millis(marker) : 0;
     List<Copy> found = new ArrayList<>();
     for (Path file : present) {
-      if (file.toString().endsWith(NOTE_FILE)) {
+      if (NoteFiles.isNote(file.toString())) {
         found.add(new Copy(file, millis(file)));
       }
     }
@@ -120,9 +120,7 @@ final class ExportDirectory {
     found.sort(Comparator.comparingLong(copy -> copy.committedMillis));
     Map<String, Copy> newest = new HashMap<>();
     for (Copy copy : found) {
-      String name = copy.file.getFileName().toString();
-      int id = name.lastIndexOf('_') + 1;
-      Copy older = newest.put(name.substring(id, name.length() - NOTE_FILE.length()), copy);
+      Copy older = newest.put(NoteFiles.noteId(copy.file.getFileName().toString()), copy);
       if (older != null) {
         // A power loss during a move can leave both names.
         Files.delete(older.file);
@@ -132,15 +130,17 @@ final class ExportDirectory {
     opened = true;
   }
 
+  static boolean isCopyOf(Path directory, String store) throws IOException {
+    Path marker = directory.resolve(MARKER);
+    return Files.exists(marker) && Files.readString(marker).equals(store);
+  }
+
   private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> walk = Files.walk(folder)) {
-      return walk.filter(Files::isRegularFile).collect(Collectors.toList());
-    }
+    return new ArrayList<>(NoteFiles.files(folder).values());
   }
 
   private List<Path> removed() throws IOException {
-    Path folder = directory.resolve(REMOVED);
-    return Files.exists(folder) ? files(folder) : List.of();
+    return files(directory.resolve(REMOVED));
   }
 
   private static long millis(Path file) throws IOException {
@@ -158,11 +158,29 @@ final class ExportDirectory {
     return copy != null && copy.committedMillis == committedMillis;
   }
 
-  /** Replaces the file of a note. */
-  void write(String noteId, String path, byte[] text, long committedMillis) throws IOException {
-    if (directory.toFile().getUsableSpace() - text.length < freeMinBytes) {
+  /** When the text in the file of the note was committed; empty if there is no file. */
+  OptionalLong committedMillis(String noteId) {
+    Copy copy = copies.get(noteId);
+    return copy == null ? OptionalLong.empty() : OptionalLong.of(copy.committedMillis);
+  }
+
+  /** Records the paths of all notes, by id. Call this before their files are written or moved. */
+  void writePaths(Map<String, String> present) throws IOException {
+    if (!present.equals(paths)) {
+      NoteFiles.writePaths(directory, present);
+      paths = Map.copyOf(present);
+    }
+  }
+
+  static void requireSpace(Path directory, long bytes, long freeMinBytes) throws IOException {
+    if (directory.toFile().getUsableSpace() - bytes < freeMinBytes) {
       throw new IOException("the disk with " + directory + " is full");
     }
+  }
+
+  /** Replaces the file of a note. */
+  void write(String noteId, String path, byte[] text, long committedMillis) throws IOException {
+    requireSpace(directory, text.length, freeMinBytes);
     if (committedMillis > newestMillis) {
       // First, so that a file with a later time is known to be the work of another program.
       setTime(directory.resolve(MARKER), committedMillis);
@@ -188,12 +206,13 @@ final class ExportDirectory {
     }
   }
 
-  private Path file(String noteId, String path) throws IOException {
-    Path file = directory.resolve(path.substring(1) + "_" + noteId + NOTE_FILE).normalize();
-    if (!file.startsWith(directory)) {
-      throw new IOException("path " + path + " is not in the directory " + directory);
-    }
-    return file;
+  /** The file of a note, relative to the directory. */
+  static String name(String noteId, String path) {
+    return NoteFiles.name(noteId, path, NoteFiles.ASCII_ONLY);
+  }
+
+  private Path file(String noteId, String path) {
+    return directory.resolve(name(noteId, path));
   }
 
   /** Gives the file of a note the name for this path. Does nothing if there is no file. */

@@ -36,8 +36,12 @@ final class NoteExport implements AutoCloseable {
   private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(15);
   private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long PERIOD_MILLIS = 5_000;
+
+  /** A single run also fails if a note is saved while it is read. */
+  private static final int LASTING_RUNS = 3;
+
   private static final long EXPIRY_NANOS = TimeUnit.HOURS.toNanos(1);
-  private static final long REMOVED_MILLIS = TimeUnit.DAYS.toMillis(1);
+  static final long REMOVED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private final Metadata metadata;
   private final ExportDirectory files;
@@ -53,6 +57,8 @@ final class NoteExport implements AutoCloseable {
   private final Map<String, Change> changes = new HashMap<>();
 
   private String reported = "";
+  private int failedRuns;
+  private volatile String lasting = "";
 
   /** When the files of removed notes were last checked; empty before the first time. */
   private OptionalLong expiredNanos = OptionalLong.empty();
@@ -117,18 +123,9 @@ final class NoteExport implements AutoCloseable {
     run(false, Long.MAX_VALUE);
   }
 
-  /**
-   * Copies all notes that have changed, without delay. A failure does not keep other notes from
-   * being copied.
-   *
-   * @return what has failed, as a clause; empty if nothing has
-   */
-  String copyAll(MetadataView view) {
-    List<String> problems = copy(view, true, Long.MAX_VALUE);
-    if (problems.size() > 1) {
-      return problems.size() + " errors, the first is " + problems.get(0);
-    }
-    return String.join("", problems);
+  /** What has failed in the last runs, as a clause; empty if nothing has. Any thread may call. */
+  String problem() {
+    return lasting;
   }
 
   /** Copies all notes that have changed, but begins none after 10 s. */
@@ -157,6 +154,7 @@ final class NoteExport implements AutoCloseable {
       files.open(view.get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId());
       Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
       changes.keySet().retainAll(paths.keySet());
+      files.writePaths(paths);
       for (String noteId : files.notes()) {
         if (!paths.containsKey(noteId)) {
           attempt(problems, noteId, () -> files.remove(noteId, wallMillis.getAsLong()));
@@ -195,6 +193,8 @@ final class NoteExport implements AutoCloseable {
           problem);
     }
     reported = problem;
+    failedRuns = problem.isEmpty() ? 0 : failedRuns + 1;
+    lasting = failedRuns >= LASTING_RUNS ? problem : "";
   }
 
   private void follow(MetadataView view, String noteId, String path, boolean all)
@@ -214,7 +214,7 @@ final class NoteExport implements AutoCloseable {
     Entry content = view.get(key).orElseThrow();
     if (isDue(noteId, content.getVersion()) || all) {
       byte[] text = texts.read(noteId, content.getValue().getContent());
-      files.write(noteId, path, text, committedMillis);
+      files.write(noteId, path, NoteFiles.ascii(text), committedMillis);
       changes.remove(noteId);
     }
   }

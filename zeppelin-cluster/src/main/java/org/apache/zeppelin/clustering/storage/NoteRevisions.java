@@ -73,9 +73,13 @@ final class NoteRevisions {
   }
 
   private static List<StoredRevision> decode(StoredText list) {
-    return list.bytes().length == 0
+    return decode(list.bytes());
+  }
+
+  static List<StoredRevision> decode(byte[] list) {
+    return list.length == 0
         ? new ArrayList<>()
-        : Codec.decode(list.bytes(), new StoredRevisions()).getRevisions();
+        : Codec.decode(list, new StoredRevisions()).getRevisions();
   }
 
   /** The revisions of a note, the newest last. */
@@ -149,9 +153,14 @@ final class NoteRevisions {
 
   private boolean isLatest(String noteId, StoredRevision revision, CommittedNote last)
       throws IOException {
-    return revision.getNote().equals(last.pointer().getNote())
-        || Arrays.equals(
-            texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.text().bytes());
+    try {
+      return revision.getNote().equals(last.pointer().getNote())
+          || Arrays.equals(
+              texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.text().bytes());
+    } catch (NoCopyException e) {
+      // A lost revision must not prevent the next one.
+      return false;
+    }
   }
 
   /** Returns the id, message and time of a new revision. */

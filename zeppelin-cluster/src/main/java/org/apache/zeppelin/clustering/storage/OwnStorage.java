@@ -10,18 +10,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the notes on the disks of the servers, without a shared storage. A saved note is on the
@@ -31,6 +38,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
  */
 public final class OwnStorage implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(OwnStorage.class);
   private static final long PERIOD_MILLIS = 1_000;
   private static final int HEAP_PART = 8;
 
@@ -51,7 +59,10 @@ public final class OwnStorage implements AutoCloseable {
   private final StorageDuties duties;
   private final SegmentScrub scrub;
   private final Optional<NoteExport> copies;
+  private final NoteSource source;
   private final NoteBackup backup;
+  private final Optional<BackupSchedule> schedule;
+  private final ScheduledExecutorService backupTimer = DaemonThreads.scheduler("cluster-backup");
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-storage");
 
   /** Has its own thread, because a read from a failing disk can take minutes. */
@@ -59,6 +70,9 @@ public final class OwnStorage implements AutoCloseable {
 
   /** True while the notes that this server has to import are out of date. */
   private volatile boolean importRefused;
+
+  /** The real paths of the notes to import, by id, if they come from a backup. */
+  private volatile Map<String, String> formerPaths = Map.of();
 
   /** Supplies the text of a note in UTF-8. */
   @FunctionalInterface
@@ -103,7 +117,12 @@ public final class OwnStorage implements AutoCloseable {
                         read,
                         System::nanoTime,
                         System::currentTimeMillis));
-    this.backup = new NoteBackup(metadata, read, settings.freeMinBytes());
+    this.source = new Source(disk);
+    this.backup = new NoteBackup(source, settings.freeMinBytes(), System::currentTimeMillis);
+    this.schedule =
+        settings
+            .backups()
+            .map(each -> new BackupSchedule(each, this::backupFolder, System::currentTimeMillis));
   }
 
   /**
@@ -168,7 +187,15 @@ public final class OwnStorage implements AutoCloseable {
       String id = store.getValue().getStore().getId();
       importRefused = marker.isOfAnotherStore(id);
       marker.mark(id);
+      formerPaths = NoteFiles.paths(settings.formerDirectory().get());
     }
+  }
+
+  /**
+   * The real path of a note that this server {@link #imports}; empty unless it is from a backup.
+   */
+  public Optional<String> formerPath(String noteId) {
+    return Optional.ofNullable(formerPaths.get(noteId));
   }
 
   /** False until a new cluster can save notes, and while it would be one without the old notes. */
@@ -181,9 +208,30 @@ public final class OwnStorage implements AutoCloseable {
     return unsaved;
   }
 
-  /** Reads the text of a note in UTF-8. The caller must not change the bytes. */
+  /**
+   * Reads the text of a note in UTF-8. The caller must not change the bytes. If a part is on no
+   * disk, this returns the newest whole state, with a first paragraph that says so.
+   */
   public byte[] read(String noteId) throws IOException {
-    return texts.read(noteId);
+    // A failure counts as a loss only if the pointer has not changed since.
+    Optional<Entry> content = metadata.local().get(Keys.content(noteId));
+    try {
+      return texts.read(noteId);
+    } catch (NoCopyException e) {
+      try {
+        if (content.isEmpty() || !NoteSalvage.isLost(source, content.get(), e)) {
+          throw e;
+        }
+        NoteSalvage state = NoteSalvage.of(source, noteId, content.get());
+        LOG.error("Note opened at its newest whole state note={} cause={}", noteId, e.getMessage());
+        Optional<Entry> path = metadata.local().get(Keys.path(noteId));
+        return state.withNotice(
+            noteId, path.map(entry -> entry.getValue().getPath().getPath()).orElse(noteId));
+      } catch (MetadataException noMajority) {
+        e.addSuppressed(noMajority);
+        throw e;
+      }
+    }
   }
 
   /**
@@ -274,18 +322,91 @@ public final class OwnStorage implements AutoCloseable {
   }
 
   /**
-   * Writes all notes and their permissions to a directory on this server. Blocks until all are
-   * written.
+   * Writes a backup to a directory on this server. Blocks until it is verified.
    *
-   * @throws IOException if the backup is not complete, with a message for the user
+   * @return what the backup lacks because it is lost, as clauses; empty if it is complete
+   * @throws IOException if the backup was not finished, with a message for the user
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
-  public void backUp(Path directory) throws IOException {
-    backup.write(directory);
+  public List<String> backUp(Path directory, CredentialsFile credentials) throws IOException {
+    return backup.write(directory, credentials, List.of());
+  }
+
+  /** Starts the scheduled backups, if the settings name a directory for them. */
+  public void startBackups(CredentialsFile credentials) {
+    schedule.ifPresent(
+        backups ->
+            DaemonThreads.repeat(
+                backupTimer,
+                () -> backups.run(directory -> backUp(directory, credentials)),
+                0,
+                PERIOD_MILLIS,
+                TimeUnit.MILLISECONDS));
+  }
+
+  /** Servers can share a directory, and a restored cluster must keep the former backups. */
+  private Optional<String> backupFolder() {
+    return metadata
+        .local()
+        .get(Keys.NOTE_STORE)
+        .filter(entry -> new ImportOrder(entry).isComplete())
+        .map(entry -> metadata.serverId() + "-" + entry.getValue().getStore().getId())
+        .map(name -> name.replaceAll("[^A-Za-z0-9.-]", "_"));
+  }
+
+  /** Empty if no backups are scheduled. */
+  public Optional<BackupSchedule> backups() {
+    return schedule;
+  }
+
+  /** Why notes are missing in the plain copy, as a clause; empty if none are. */
+  public Optional<String> plainCopyProblem() {
+    return copies.map(NoteExport::problem).filter(problem -> !problem.isEmpty());
+  }
+
+  /** The notes on this disk and those of the other servers. */
+  private final class Source implements NoteSource {
+    private final NoteDisk disk;
+
+    private Source(NoteDisk disk) {
+      this.disk = disk;
+    }
+
+    @Override
+    public MetadataView latest() {
+      Blocking.await(metadata.get(Keys.NOTE_STORE));
+      return metadata.local();
+    }
+
+    @Override
+    public byte[] read(String noteId, SegmentPointer newest) throws IOException {
+      return texts.read(noteId, Pointers.target(newest)).bytes();
+    }
+
+    @Override
+    public boolean isLost(IOException failure) {
+      return failure instanceof NoCopyException
+          && metadata
+              .local()
+              .get(Keys.NOTE_STORE)
+              .filter(entry -> new Replicas(entry).isLost(((NoCopyException) failure).lacking()))
+              .isPresent();
+    }
+
+    @Override
+    public List<SegmentRef> segments(String noteId) throws IOException {
+      return disk.store().present(noteId);
+    }
+
+    @Override
+    public Optional<Path> plainCopy() {
+      return settings.copyDirectory();
+    }
   }
 
   @Override
   public void close() {
+    backupTimer.shutdownNow();
     copies.ifPresent(NoteExport::close);
     DaemonThreads.end(scrubTimer);
     DaemonThreads.end(timer);

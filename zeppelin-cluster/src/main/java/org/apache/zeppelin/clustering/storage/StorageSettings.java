@@ -17,6 +17,7 @@ public final class StorageSettings {
   private final int maxDiskCalls;
   private final Optional<Path> copyDirectory;
   private final Optional<Path> formerDirectory;
+  private final Optional<BackupSchedule.Settings> backups;
 
   /**
    * @param own true if the servers keep the notes on their own disks; false if they share a storage
@@ -26,6 +27,7 @@ public final class StorageSettings {
    * @param maxDiskCalls calls of other servers that read, and those that write, at the same time
    * @param copyDirectory for a copy of the notes as plain files; empty for no copy
    * @param formerDirectory has the notes to import; empty if they are in another kind of storage
+   * @param backups empty if none are scheduled
    */
   public StorageSettings(
       boolean own,
@@ -34,7 +36,8 @@ public final class StorageSettings {
       long callMillis,
       int maxDiskCalls,
       Optional<Path> copyDirectory,
-      Optional<Path> formerDirectory) {
+      Optional<Path> formerDirectory,
+      Optional<BackupSchedule.Settings> backups) {
     this.own = own;
     this.directory = directory;
     this.freeMinBytes = freeMinBytes;
@@ -42,6 +45,11 @@ public final class StorageSettings {
     this.maxDiskCalls = maxDiskCalls;
     this.copyDirectory = copyDirectory;
     this.formerDirectory = formerDirectory;
+    this.backups = backups;
+  }
+
+  Optional<BackupSchedule.Settings> backups() {
+    return backups;
   }
 
   public boolean own() {

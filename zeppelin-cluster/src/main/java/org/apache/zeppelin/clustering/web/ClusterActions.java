@@ -3,7 +3,9 @@ package org.apache.zeppelin.clustering.web;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -26,7 +28,9 @@ public final class ClusterActions {
   /** Writes all notes to a directory on this server. */
   @FunctionalInterface
   public interface Backup {
-    void write(Path directory) throws IOException;
+
+    /** Returns what the backup lacks because it is lost, as clauses. */
+    List<String> write(Path directory) throws IOException;
   }
 
   /**
@@ -71,6 +75,15 @@ public final class ClusterActions {
       return Optional.of(
           post ? notices.show(new JsonBody(body).text("text", ""), who) : notices.remove(who));
     }
+    if (post && path.equals("backup")) {
+      List<String> lacks = backup.write(directory(new JsonBody(body)));
+      return Optional.of(
+          lacks.isEmpty()
+              ? Outcome.DONE
+              : Outcome.done(
+                  "The backup is written, but not complete. It lacks: " + String.join("; ", lacks),
+                  Map.of("lacks", lacks)));
+    }
     return change(method, path, body) ? Optional.of(Outcome.DONE) : Optional.empty();
   }
 
@@ -98,10 +111,6 @@ public final class ClusterActions {
     }
     if (post && path.equals("leader")) {
       members.lead(new JsonBody(body).server("server"));
-      return true;
-    }
-    if (post && path.equals("backup")) {
-      backup.write(directory(new JsonBody(body)));
       return true;
     }
     return false;

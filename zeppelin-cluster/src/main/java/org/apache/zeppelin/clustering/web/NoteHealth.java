@@ -73,7 +73,8 @@ final class NoteHealth {
     return Statement.of(
         Level.ERROR,
         "Parts of " + Words.count(notes, "note") + " are on no server.",
-        (notes == 1 ? "Users cannot open this note." : "Users cannot open these notes."),
+        (notes == 1 ? "This note opens at its" : "These notes open at their")
+            + " newest whole state.",
         "Start all servers: one that is off can have the missing parts.",
         "Otherwise restore the notes from a backup. The logs of the servers name them"
             + " (\"Parts of notes are on no server\").");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 
 /**
  * Answers {@code GET /api/cluster/status}. Without a majority, the answer has the last state that
@@ -40,6 +42,7 @@ public final class StatusApi {
   private final Servers servers;
   private final ClusterApi.Readers readers;
   private final Function<String, Optional<String>> paths;
+  private final Optional<OwnStorage> storage;
   private final Timeline timeline;
   private final Notices notices;
   private final BooleanSupplier stillLoggedIn;
@@ -50,6 +53,7 @@ public final class StatusApi {
   /**
    * @param readers selects the notes that a user may read
    * @param paths returns the path of a note; must not block
+   * @param storage empty if the servers share a storage
    * @param timeline latest events of the cluster
    * @param notices has the message of the administrators
    * @param stillLoggedIn returns whether the login of the present call has not ended meanwhile
@@ -62,6 +66,7 @@ public final class StatusApi {
       Servers servers,
       ClusterApi.Readers readers,
       Function<String, Optional<String>> paths,
+      Optional<OwnStorage> storage,
       Timeline timeline,
       Notices notices,
       BooleanSupplier stillLoggedIn,
@@ -72,6 +77,7 @@ public final class StatusApi {
     this.servers = servers;
     this.readers = readers;
     this.paths = paths;
+    this.storage = storage;
     this.timeline = timeline;
     this.notices = notices;
     this.stillLoggedIn = stillLoggedIn;
@@ -112,6 +118,23 @@ public final class StatusApi {
     }
   }
 
+  /** Heartbeats do not have the backups, so each server reports only its own. */
+  private List<Statement> withBackups(List<Statement> health, String self) {
+    List<Statement> all = new ArrayList<>(health);
+    storage
+        .flatMap(OwnStorage::backups)
+        .ifPresent(b -> all.add(BackupHealth.schedule(self, b.age(), b.interval(), b.failure())));
+    storage
+        .flatMap(OwnStorage::plainCopyProblem)
+        .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
+    if (all.stream().anyMatch(statement -> statement.level() == Statement.Level.WARNING)) {
+      all.removeIf(
+          statement -> statement.level() == Statement.Level.OK && health.contains(statement));
+    }
+    all.sort(Comparator.comparing(Statement::level));
+    return all;
+  }
+
   private JsonObject status(Asker asker, boolean admin) {
     ClusterStatus status = servers.status();
     MetadataStatus raft = metadata.status();
@@ -135,7 +158,10 @@ public final class StatusApi {
         Health.of(
             HealthSource.of(
                 status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now));
-    body.add("health", GSON.toJsonTree(admin ? health : withoutSteps(health)));
+    body.add(
+        "health",
+        GSON.toJsonTree(
+            admin ? withBackups(health, names.get(servers.id())) : withoutSteps(health)));
     if (admin) {
       body.addProperty("server", servers.id());
       body.add("servers", StatusServers.of(status, raft.members(), unreachable, timeline, now));

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.access.Right;
@@ -12,6 +13,7 @@ import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.storage.CredentialsFile;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
@@ -22,6 +24,7 @@ import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.web.Rights;
 import org.apache.zeppelin.clustering.web.StatusApi;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
 import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
@@ -135,6 +138,7 @@ final class Gateways implements AutoCloseable {
                     services.servers(),
                     (noteIds, names) -> rights.allowed(Right.READ, noteIds, names),
                     this::path,
+                    services.storage(),
                     services.timeline(),
                     notices,
                     () -> logins().stillLoggedIn(),
@@ -167,14 +171,18 @@ final class Gateways implements AutoCloseable {
         .ifPresent(member -> member.tree().shared().follower().catchUp());
   }
 
-  private void backUp(Path directory) throws IOException {
-    services
+  private List<String> backUp(Path directory) throws IOException {
+    return services
         .storage()
         .orElseThrow(
             () ->
                 new ServerChangeException(
                     "The notes are in a shared storage. Back up that storage"))
-        .backUp(directory);
+        .backUp(directory, credentialsFile());
+  }
+
+  private CredentialsFile credentialsFile() {
+    return new ZeppelinCredentialsFile(services.settings().zeppelin().getCredentialsEncryptKey());
   }
 
   private ClientSessions clientSessions() {
@@ -208,6 +216,7 @@ final class Gateways implements AutoCloseable {
   void start(NotebookRepo storage) {
     logins.start();
     storages.joined(storage);
+    services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
     clientSessions.start(
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));
   }

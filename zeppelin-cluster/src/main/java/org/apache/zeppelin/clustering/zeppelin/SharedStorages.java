@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.storage.NoteFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitFolder;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
@@ -86,7 +88,11 @@ final class SharedStorages implements ClusterStorages {
       fence.add(local.get());
       fenced.add(storage);
     }
-    if (storage instanceof GitNotebookRepo && !folder.contains(":")) {
+    // A backup has revisions, also if Zeppelin's own storage has none.
+    boolean backup =
+        own.enabled()
+            && local.filter(path -> Files.exists(path.resolve(NoteFiles.PATHS))).isPresent();
+    if ((storage instanceof GitNotebookRepo || backup) && !folder.contains(":")) {
       GitFolder.make(Path.of(folder));
       String encoding = configuration.getString(ConfVars.ZEPPELIN_ENCODING);
       own.opens(new GitHistory(Optional.of(Path.of(folder)), Charset.forName(encoding)));

@@ -4,10 +4,14 @@ package org.apache.zeppelin.clustering.storage;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +19,9 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.notebook.NotebookAuthorizationInfoSaving;
 import org.junit.Before;
 import org.junit.Rule;
@@ -27,7 +33,7 @@ public class NoteBackupTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final FakeNotes notes = new FakeNotes();
-  private final NoteBackup backup = new NoteBackup(notes.metadata, this::read, 0);
+  private final NoteSource source = mock(NoteSource.class);
 
   /** Runs before a text is read. */
   private Runnable meanwhile = () -> {};
@@ -36,11 +42,21 @@ public class NoteBackupTest {
   private Path directory;
 
   @Before
-  public void up() {
+  public void up() throws IOException {
+    when(source.latest()).thenAnswer(call -> notes.metadata.local());
+    when(source.read(any(), any()))
+        .thenAnswer(
+            call ->
+                read(call.getArgument(0), new ContentEntry(call.<SegmentPointer>getArgument(1))));
     directory = folder.getRoot().toPath();
     allow("n1", "ann");
     notes.save("n1", "/team/plan", "one");
     notes.save("n2", "/other", "two");
+  }
+
+  private void write() throws IOException {
+    NoteBackup backup = new NoteBackup(source, 0, System::currentTimeMillis);
+    assertEquals(List.of(), backup.write(directory, new ZeppelinCredentialsFile(null), List.of()));
   }
 
   private byte[] read(String noteId, ContentEntry pointer) throws IOException {
@@ -70,34 +86,34 @@ public class NoteBackupTest {
 
   @Test
   public void zeppelinReadsTheNotesAndPermissionsOfABackup() throws IOException {
-    backup.write(directory);
+    write();
     assertEquals(Map.of("/team/plan", "one", "/other", "two"), stored());
     assertEquals(Set.of("ann"), readers("n1"));
   }
 
   @Test
   public void aNoteWithoutPermissionsIsNotPublicAfterARestore() throws IOException {
-    backup.write(directory);
+    write();
     assertEquals(1, readers("n2").size());
   }
 
   /** The server can be lost before it has removed the file of the note from the directory. */
   @Test
   public void aNoteThatWasRemovedSinceTheLastBackupIsNeverPublic() throws IOException {
-    backup.write(directory);
+    write();
     notes.remove("n1");
-    backup.write(directory);
+    write();
     assertEquals(Map.of("/other", "two"), stored());
     assertEquals(1, readers("n1").size());
   }
 
   @Test
   public void theNextBackupWritesOnlyWhatHasChanged() throws IOException {
-    backup.write(directory);
+    write();
     notes.save("n1", "/team/plan", "changed");
     allow("n1", "bob");
     notes.reads = 0;
-    backup.write(directory);
+    write();
     assertEquals(1, notes.reads);
     assertEquals(Map.of("/team/plan", "changed", "/other", "two"), stored());
     assertEquals(Set.of("bob"), readers("n1"));
@@ -115,7 +131,7 @@ public class NoteBackupTest {
           allow("n3", "eve");
           notes.save("n3", "/new", "three");
         };
-    backup.write(directory);
+    write();
     assertEquals(Map.of("/team/plan", "changed", "/other", "changed", "/new", "three"), stored());
     assertEquals(Set.of("eve"), readers("n3"));
   }
@@ -123,19 +139,55 @@ public class NoteBackupTest {
   @Test
   public void aBackupWithoutANoteFailsAndHasTheOthers() throws IOException {
     lost = "n1";
-    String message = assertThrows(IOException.class, () -> backup.write(directory)).getMessage();
+    String message = assertThrows(IOException.class, () -> write()).getMessage();
     assertTrue(message, message.contains("n1"));
     assertEquals(Map.of("/other", "two"), stored());
   }
 
   @Test
   public void theBackupOfAnotherClusterIsNotChanged() throws IOException {
-    backup.write(directory);
+    write();
     notes.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("new", List.of("a:1"))));
     notes.save("n1", "/team/plan", "changed");
     allow("n1", "bob");
-    assertThrows(IOException.class, () -> backup.write(directory));
+    assertThrows(IOException.class, () -> write());
     assertEquals(Map.of("/team/plan", "one", "/other", "two"), stored());
     assertEquals(Set.of("ann"), readers("n1"));
+  }
+
+  @Test
+  public void zeppelinOpensNotesWithAnyName() throws IOException {
+    notes.save("n3", "/Top 5% users", "three");
+    notes.save("n4", "/.hidden/" + "x".repeat(254), "four");
+    write();
+    assertEquals(Set.of("one", "two", "three", "four"), Set.copyOf(stored().values()));
+  }
+
+  @Test
+  public void aBackupDuringTheImportIsNotComplete() throws IOException {
+    StoreEntry store = new StoreEntry("id", List.of("a:1")).setToImport(Map.of("a:1", 7));
+    notes.put(Keys.NOTE_STORE, EntryValue.store(store));
+    String message = assertThrows(IOException.class, () -> write()).getMessage();
+    assertTrue(message, message.contains("import"));
+    assertEquals(1, BackupRestore.faults(directory).size());
+  }
+
+  @Test
+  public void theNextBackupReplacesADamagedFile() throws IOException {
+    write();
+    Path file = directory.resolve("notebook/other_n2.zpln");
+    FileTime time = Files.getLastModifiedTime(file);
+    Files.setLastModifiedTime(Files.writeString(file, "tw0"), time);
+    write();
+    assertEquals("two", Files.readString(file));
+  }
+
+  @Test
+  public void theConfigurationOfAZeppelinIsNotReplaced() throws IOException {
+    Path file = directory.resolve("conf/notebook-authorization.json");
+    Files.createDirectory(file.getParent());
+    Files.writeString(file, "mine");
+    assertThrows(IOException.class, () -> write());
+    assertEquals("mine", Files.readString(file));
   }
 }

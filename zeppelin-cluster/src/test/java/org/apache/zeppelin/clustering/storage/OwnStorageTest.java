@@ -82,6 +82,7 @@ public class OwnStorageTest {
                 CALL_MILLIS,
                 8,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
     node.serve(storage.rpc());
     return storage;

@@ -23,7 +23,10 @@ public class ClusterActionsTest {
           mock(Servers.class),
           mock(MemberControl.class),
           user -> 0,
-          backups::add,
+          directory -> {
+            backups.add(directory);
+            return List.of();
+          },
           mock(ProcessActions.class),
           mock(Notices.class));
 

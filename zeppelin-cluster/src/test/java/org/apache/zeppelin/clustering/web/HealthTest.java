@@ -263,7 +263,7 @@ public class HealthTest {
         health.get(0),
         "error",
         "Parts of 1 note are on no server.",
-        "Users cannot open this note.");
+        "This note opens at its newest whole state.");
   }
 
   @Test

@@ -54,6 +54,7 @@ public class StatusApiTest {
           servers,
           (noteIds, names) -> readers.readable(noteIds, names),
           id -> Optional.of("/team/" + id),
+          Optional.empty(),
           timeline,
           notices,
           loggedIn::get,

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.rpc.RpcLimits;
+import org.apache.zeppelin.clustering.storage.BackupSchedule;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
 
 /** Reads the settings for the storage of notes. */
@@ -43,7 +44,17 @@ final class StorageReader {
         reader.number("zeppelin.cluster.call.timeout.ms", 10_000, 100),
         Math.max(1, rpc.maxConnections() / DISK_CALLS_PART),
         copy.isEmpty() ? Optional.empty() : Optional.of(directory.resolve(copy)),
-        notebook);
+        notebook,
+        backups(reader, home));
+  }
+
+  private static Optional<BackupSchedule.Settings> backups(SettingReader reader, Path home) {
+    String directory = reader.text("zeppelin.cluster.backup.dir", "");
+    long intervalMillis = reader.number("zeppelin.cluster.backup.interval.ms", 86_400_000, 1_000);
+    int kept = reader.whole("zeppelin.cluster.backup.kept", 2, 2);
+    return directory.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new BackupSchedule.Settings(home.resolve(directory), intervalMillis, kept));
   }
 
   /**

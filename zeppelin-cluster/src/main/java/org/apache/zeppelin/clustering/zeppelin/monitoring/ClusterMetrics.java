@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -118,6 +119,17 @@ public final class ClusterMetrics {
         "Notes of which parts are on no reachable disk",
         () -> notes.get().getLostNotes());
     gauge("storage.free.bytes", "Disk space that notes can still use", freeBytes::getAsLong);
+  }
+
+  /**
+   * @param age of the last good backup of this server; empty if there is none
+   */
+  public void backups(Supplier<Optional<Duration>> age, Duration interval) {
+    gauge(
+        "backup.age.seconds",
+        "Age of the last good scheduled backup of this server, infinite if there is none",
+        () -> age.get().map(time -> (double) time.toSeconds()).orElse(Double.POSITIVE_INFINITY));
+    gauge("backup.interval.seconds", "Time between scheduled backups", interval::toSeconds);
   }
 
   private void flag(String name, String description, BooleanSupplier value) {

@@ -118,7 +118,7 @@ final class NoteCopier {
     Note note = storage.former().get(info.getId(), info.getPath(), AuthenticationInfo.ANONYMOUS);
     // A file that was copied by hand contains the id of its original.
     note.setId(info.getId());
-    note.setPath(info.getPath());
+    note.setPath(storage.formerPath(info.getId()).orElse(info.getPath()));
     return note;
   }
 

@@ -154,6 +154,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     storage.imports(noteIds);
   }
 
+  /** The real path of a note in a backup. Its file can have a substitute name. */
+  Optional<String> formerPath(String noteId) {
+    return storage.formerPath(noteId);
+  }
+
   Set<String> revisionIds(String noteId) throws IOException {
     return storage.revisions(noteId).stream()
         .map(StoredRevision::getId)

@@ -10,6 +10,7 @@ import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,7 @@ public class ClusterMetricsTest {
     metrics.notes(() -> 5, () -> 6, new OperationMetrics(now::get));
     metrics.processes(new ProcessMetrics(now::get));
     metrics.storage(() -> new NoteCopies(false, 4, 1, 0), () -> 1L << 30);
+    metrics.backups(() -> Optional.of(Duration.ofMinutes(2)), Duration.ofDays(1));
     registry.add(prometheus);
   }
 
@@ -88,6 +90,7 @@ public class ClusterMetricsTest {
     assertValue("zeppelin_cluster_commit_failures_total", 1);
     assertValue("zeppelin_cluster_storage_incomplete_notes", 4);
     assertValue("zeppelin_cluster_storage_free_bytes", 1L << 30);
+    assertValue("zeppelin_cluster_backup_age_seconds", 120);
   }
 
   /** Compares docs/monitoring.md, the alerts and the dashboard with the metrics. */

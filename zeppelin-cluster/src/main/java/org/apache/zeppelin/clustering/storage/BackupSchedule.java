@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes backups of this server at an interval. It uses several directories in turn, so a backup
+ * that fails never replaces the last good one. One thread calls {@link #run}; any thread may read.
+ */
+public final class BackupSchedule {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
+  private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+  private final Settings settings;
+  private final Supplier<Optional<String>> folder;
+  private final LongSupplier wallMillis;
+  private long dueMillis;
+
+  /** 0 if there is none. */
+  private volatile long goodMillis;
+
+  private volatile String failure = "";
+
+  /** Where and how often. Immutable. */
+  public static final class Settings {
+    private final Path directory;
+    private final long intervalMillis;
+    private final int kept;
+
+    /**
+     * @param kept number of backups, at least 2
+     */
+    public Settings(Path directory, long intervalMillis, int kept) {
+      this.directory = directory;
+      this.intervalMillis = intervalMillis;
+      this.kept = kept;
+    }
+  }
+
+  /** Writes one backup. */
+  @FunctionalInterface
+  interface Writer {
+
+    /** Returns what the backup lacks. */
+    List<String> write(Path directory) throws IOException;
+  }
+
+  /**
+   * @param folder a name for this server and cluster; empty until a backup is possible
+   */
+  BackupSchedule(Settings settings, Supplier<Optional<String>> folder, LongSupplier wallMillis) {
+    this.settings = settings;
+    this.folder = folder;
+    this.wallMillis = wallMillis;
+  }
+
+  /** Writes a backup if one is due. */
+  void run(Writer writer) {
+    long nowMillis = wallMillis.getAsLong();
+    Optional<Path> backups = folder.get().map(settings.directory::resolve);
+    // The clock can be set back.
+    if (backups.isEmpty() || isWithin(dueMillis - nowMillis)) {
+      return;
+    }
+    try {
+      Path oldest = readBackups(backups.get());
+      if (goodMillis == 0 || !isWithin(goodMillis + settings.intervalMillis - nowMillis)) {
+        List<String> lacks = writer.write(oldest);
+        goodMillis = wallMillis.getAsLong();
+        failure = lacks.isEmpty() ? "" : "The last backup lacks data: " + lacks.get(0);
+        LOG.info("Scheduled backup written directory={} lacks={}", oldest, lacks);
+      }
+      dueMillis = goodMillis + settings.intervalMillis;
+    } catch (IOException | RuntimeException e) {
+      failure = String.valueOf(e.getMessage());
+      dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, settings.intervalMillis);
+      LOG.warn("Scheduled backup failed, retrying directory={} reason={}", backups.get(), failure);
+    }
+  }
+
+  private boolean isWithin(long leftMillis) {
+    return leftMillis > 0 && leftMillis <= settings.intervalMillis;
+  }
+
+  /** Finds the time of the last good backup. Returns the directory for the next one. */
+  private Path readBackups(Path backups) throws IOException {
+    Path oldest = backups;
+    long oldestMillis = Long.MAX_VALUE;
+    long newestMillis = 0;
+    for (int number = 1; number <= settings.kept; number++) {
+      Path directory = backups.resolve(String.valueOf(number));
+      long millis = BackupManifest.read(directory).map(read -> read.finishedMillis).orElse(0L);
+      newestMillis = Math.max(newestMillis, millis);
+      if (millis < oldestMillis) {
+        oldest = directory;
+        oldestMillis = millis;
+      }
+    }
+    goodMillis = newestMillis;
+    return oldest;
+  }
+
+  /** Time since the last backup that was finished and verified; empty if there is none. */
+  public Optional<Duration> age() {
+    long millis = goodMillis;
+    return millis == 0
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(Math.max(0, wallMillis.getAsLong() - millis)));
+  }
+
+  public Duration interval() {
+    return Duration.ofMillis(settings.intervalMillis);
+  }
+
+  /** What was wrong with the last attempt, as a sentence without a period; empty if nothing. */
+  public String failure() {
+    return failure;
+  }
+}

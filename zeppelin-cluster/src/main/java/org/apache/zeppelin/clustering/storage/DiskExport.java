@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.segments.StoredText;
+
+/** Writes a backup from the disk of a stopped server, and changes nothing there. */
+public final class DiskExport implements NoteSource {
+
+  private final MetadataView metadata;
+  private final SegmentStore store;
+  private final Optional<Path> plainCopy;
+
+  /**
+   * @param segments the directory with the segments
+   */
+  public DiskExport(MetadataView metadata, Path segments, Optional<Path> plainCopy) {
+    this.metadata = metadata;
+    this.store = SegmentStore.readOnly(segments);
+    this.plainCopy = plainCopy;
+  }
+
+  /**
+   * @param known what the metadata lack, as clauses
+   * @return what the disk lacks, as clauses
+   * @throws IOException if the backup was not finished, with a message for the user
+   */
+  public List<String> write(Path target, CredentialsFile credentials, List<String> known)
+      throws IOException {
+    return new NoteBackup(this, 0, System::currentTimeMillis).write(target, credentials, known);
+  }
+
+  @Override
+  public MetadataView latest() {
+    return metadata;
+  }
+
+  @Override
+  public byte[] read(String noteId, SegmentPointer newest) throws IOException {
+    return StoredText.read(store, noteId, Pointers.target(newest)).bytes();
+  }
+
+  /** There is no other disk. */
+  @Override
+  public boolean isLost(IOException failure) {
+    return true;
+  }
+
+  @Override
+  public List<SegmentRef> segments(String noteId) throws IOException {
+    return store.present(noteId);
+  }
+
+  @Override
+  public Optional<Path> plainCopy() {
+    return plainCopy;
+  }
+}

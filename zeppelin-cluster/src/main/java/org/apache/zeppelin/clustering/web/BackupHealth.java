@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.web.Statement.Level;
+import org.apache.zeppelin.clustering.words.Words;
+
+/** Tells administrators about the backups and the plain copy of one server. Pure functions. */
+final class BackupHealth {
+
+  private BackupHealth() {}
+
+  /**
+   * @param age of the last good backup; empty if there is none
+   * @param failure of the last attempt; empty if there was none
+   */
+  static Statement schedule(
+      String server, Optional<Duration> age, Duration interval, String failure) {
+    String title =
+        age.map(time -> "The last good backup of " + server + " is " + Words.time(time) + " old.")
+            .orElse(server + " has no good backup yet.");
+    if (failure.isEmpty() && age.orElse(Duration.ZERO).compareTo(interval.multipliedBy(2)) <= 0) {
+      return Statement.of(
+          age.isPresent() ? Level.OK : Level.INFO,
+          title,
+          "Time between backups: " + Words.time(interval) + ".");
+    }
+    return Statement.of(
+        Level.WARNING,
+        title,
+        failure.isEmpty() ? "The next backup is overdue." : failure + ".",
+        "Check zeppelin.cluster.backup.dir and the log of " + server + ".");
+  }
+
+  static Statement plainCopy(String server, String problem) {
+    return Statement.of(
+        Level.WARNING,
+        "The plain copy of the notes on " + server + " is not complete.",
+        "Users do not notice this. The first error is " + problem + ".",
+        "Check zeppelin.cluster.notes.copy.dir and the log of " + server + ".");
+  }
+}

@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.apache.commons.vfs2.NameScope;
+import org.apache.commons.vfs2.VFS;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.notebook.NoteInfo;
+import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** From the segments on a disk to a backup, and from there to the files of a server. */
+public class BackupRestoreTest {
+
+  private static final CredentialsFile CLEAR = new ZeppelinCredentialsFile(null);
+  private static final CredentialsFile KEY = new ZeppelinCredentialsFile("0123456789abcdef");
+  private static final String[] PIECES = {
+    "a",
+    "Plan",
+    " ",
+    "+",
+    "%",
+    "%20",
+    "~",
+    "~2B",
+    "~Trash",
+    ".",
+    "..",
+    "/",
+    "//",
+    "\\",
+    "_",
+    "#",
+    "?",
+    ":",
+    "file:",
+    "!",
+    "*",
+    "\"",
+    "'",
+    "[",
+    "{",
+    "&",
+    ";",
+    "\n",
+    "\t",
+    "\0",
+    "Ü",
+    "日本",
+    "😀",
+    ".zpln",
+    ".git",
+    "git~1",
+    "x".repeat(120),
+    "é".repeat(100)
+  };
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final List<String> said = new ArrayList<>();
+  private Path cluster;
+  private Path backup;
+  private Path home;
+  private DiskNotes disk;
+
+  @Before
+  public void up() throws IOException {
+    cluster = folder.newFolder().toPath();
+    backup = folder.newFolder().toPath();
+    home = folder.newFolder().toPath();
+    disk = new DiskNotes(cluster);
+  }
+
+  private static String generated(Random random) {
+    StringBuilder text = new StringBuilder();
+    random.ints(1 + random.nextInt(6), 0, PIECES.length).forEach(i -> text.append(PIECES[i]));
+    return text.toString();
+  }
+
+  private static String note(String text) {
+    return new Gson().toJson(Map.of("paragraphs", List.of(Map.of("text", text))));
+  }
+
+  /** Reads the bytes as a Zeppelin with another encoding does. */
+  private static List<String> paragraphs(byte[] note) {
+    List<String> texts = new ArrayList<>();
+    new Gson()
+        .fromJson(new String(note, ISO_8859_1), JsonObject.class)
+        .getAsJsonArray("paragraphs")
+        .forEach(paragraph -> texts.add(paragraph.getAsJsonObject().get("text").getAsString()));
+    return texts;
+  }
+
+  private List<String> export() throws IOException {
+    return disk.export().write(backup, CLEAR, List.of());
+  }
+
+  private BackupRestore restore() {
+    BackupRestore.Places places = mock(BackupRestore.Places.class);
+    when(places.home()).thenReturn(home);
+    when(places.cluster()).thenReturn(home.resolve("cluster"));
+    when(places.plainCopy()).thenReturn(Optional.of(home.resolve("copy")));
+    when(places.notebook()).thenReturn(home.resolve("notebook"));
+    when(places.conf()).thenReturn(home.resolve("conf"));
+    when(places.heliumConf()).thenReturn(home.resolve("conf"));
+    when(places.imports()).thenReturn(true);
+    return new BackupRestore(places, Instant.EPOCH, said::add);
+  }
+
+  /** The texts by path, as the import gets them from Zeppelin's storage. */
+  private static Map<String, String> imported(Path notebook) throws IOException {
+    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    when(configuration.getNotebookDir()).thenReturn(notebook.toUri().toString());
+    VFSNotebookRepo zeppelin = new VFSNotebookRepo();
+    zeppelin.init(configuration);
+    Map<String, String> paths = NoteFiles.paths(notebook);
+    Map<String, String> listed = new HashMap<>();
+    Map<String, String> notes = new TreeMap<>();
+    for (NoteInfo note : zeppelin.list(AuthenticationInfo.ANONYMOUS).values()) {
+      assertEquals("one note for each path", null, listed.put(note.getPath(), note.getId()));
+      String file = zeppelin.buildNoteFileName(note.getId(), note.getPath());
+      try (InputStream in =
+          VFS.getManager()
+              .resolveFile(notebook.toUri())
+              .resolveFile(file, NameScope.DESCENDENT)
+              .getContent()
+              .getInputStream()) {
+        notes.put(paths.get(note.getId()), paragraphs(in.readAllBytes()).get(0));
+      }
+    }
+    return notes;
+  }
+
+  /** Message and text of the commits of a file, the oldest first. */
+  private static List<String> history(Path notebook, String file) throws Exception {
+    List<String> history = new ArrayList<>();
+    try (Git git = Git.open(notebook.toFile())) {
+      for (RevCommit commit : git.log().addPath(file).call()) {
+        try (TreeWalk found = TreeWalk.forPath(git.getRepository(), file, commit.getTree())) {
+          byte[] text = git.getRepository().open(found.getObjectId(0)).getBytes();
+          history.add(0, commit.getFullMessage() + "=" + paragraphs(text).get(0));
+        }
+      }
+    }
+    return history;
+  }
+
+  @Test
+  public void generatedNotesComeBackTheSame() throws Exception {
+    Random random = new Random(31);
+    Map<String, String> notes = new TreeMap<>();
+    Map<String, List<String>> histories = new HashMap<>();
+    List<String> paths =
+        new ArrayList<>(
+            List.of(
+                "/C++",
+                "/C~2B~2B",
+                "/C  ",
+                "/git~1/a",
+                "/" + "é".repeat(120),
+                ("/" + "%".repeat(80)).repeat(20)));
+    while (paths.size() < 50) {
+      paths.add("/" + generated(random));
+    }
+    for (String path : paths.stream().distinct().toArray(String[]::new)) {
+      String noteId = "N" + notes.size();
+      for (int revision = path.length() > 100 ? 2 : random.nextInt(8); revision < 3; revision++) {
+        String text = revision + generated(random);
+        disk.save(noteId, path, note(text));
+        disk.checkpoint(noteId, "Ü" + revision, random.nextInt(1_000_000));
+        histories
+            .computeIfAbsent(ExportDirectory.name(noteId, path), file -> new ArrayList<>())
+            .add("Ü" + revision + "=" + text);
+      }
+      notes.put(path, generated(random));
+      disk.save(noteId, path, note(notes.get(path)));
+    }
+    disk.writeCopy();
+    assertEquals(List.of(), export());
+    assertEquals(List.of(), BackupRestore.faults(backup));
+    restore().restore(backup, CLEAR);
+
+    assertEquals(notes, imported(disk.copy));
+    assertEquals(notes, imported(backup.resolve("notebook")));
+    assertEquals(notes, imported(home.resolve("notebook")));
+    for (Map.Entry<String, List<String>> file : histories.entrySet()) {
+      assertEquals(file.getValue(), history(home.resolve("notebook"), file.getKey()));
+    }
+    // Zeppelin does this to show a revision.
+    try (Git git = Git.open(backup.resolve("notebook").toFile())) {
+      git.stashApply().setStashRef(git.stashCreate().call().getName()).call();
+    }
+    assertEquals(notes, imported(backup.resolve("notebook")));
+  }
+
+  @Test
+  public void differentPathsGetDifferentNamesThatFitInEachLocale() {
+    Random random = new Random(32);
+    for (boolean ascii : List.of(true, false)) {
+      Map<String, String> paths = new HashMap<>();
+      for (int i = 0; i < 2_000; i++) {
+        String path = "/" + generated(random);
+        String name = NoteFiles.name("2A94M5J1Z", path, ascii);
+        assertEquals(path, paths.computeIfAbsent(name, any -> path));
+        assertTrue(name, !ascii || name.matches("[ -~]+"));
+        for (String part : name.split("/", -1)) {
+          assertTrue(name, part.matches("[^.].*") && part.getBytes(UTF_8).length <= 255);
+        }
+      }
+    }
+    assertEquals("~Trash/Ü a#1_N.zpln", NoteFiles.name("N", "/~Trash/Ü a#1", false));
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+
+  @Test
+  public void aBackupOfTheFormerReleaseIsRestoredWithItsNames() throws IOException {
+    write(backup.resolve("conf/notebook-authorization.json"), "{\"authInfo\":{}}");
+    write(backup.resolve("notebook/C++ basics_A.zpln"), note("a"));
+    write(backup.resolve("notebook/x/Top 5% users_B.zpln"), note("b"));
+    write(Path.of(URI.create(backup.toUri() + "notebook/%C3%9Cbersicht_C.zpln")), note("ü"));
+    write(backup.resolve("notebook/.removed/gone_D.zpln"), note("d"));
+    write(home.resolve("conf/interpreter.json"), "tuned");
+    assertEquals(List.of(), BackupRestore.faults(backup));
+    assertEquals(1, BackupRestore.lacks(backup).size());
+    restore().restore(backup, CLEAR);
+    assertEquals(
+        Map.of("/C++ basics", "a", "/x/Top 5% users", "b", "/Übersicht", "ü"),
+        imported(home.resolve("notebook")));
+    assertEquals("tuned", Files.readString(home.resolve("conf/interpreter.json")));
+  }
+
+  @Test
+  public void aRestoreMovesAsideWhatIsInTheWay() throws IOException {
+    disk.save("A", "/plan", note("new"));
+    export();
+    List<String> former =
+        List.of("cluster/raft/log", "copy/b_B.zpln", "notebook/b_B.zpln", "conf/interpreter.json");
+    for (String file : former) {
+      write(home.resolve(file), file);
+    }
+    write(home.resolve("conf/shiro.ini"), "users");
+    restore().restore(backup, CLEAR);
+    assertEquals(Map.of("/plan", "new"), imported(home.resolve("notebook")));
+    for (String file : former) {
+      String aside = file.replaceFirst("/", "/.before-restore-1970-01-01T000000Z/");
+      assertEquals(file, Files.readString(home.resolve(aside)));
+    }
+    assertFalse(Files.exists(home.resolve("cluster/raft")));
+    assertEquals("users", Files.readString(home.resolve("conf/shiro.ini")));
+  }
+
+  @Test
+  public void eachMissingOrChangedFileOfABackupIsFound() throws IOException {
+    disk.save("A", "/plan", note("one"));
+    disk.checkpoint("A", "first", 1_000);
+    export();
+    for (String name : BackupManifest.read(backup).orElseThrow().files.keySet()) {
+      byte[] content = Files.readAllBytes(backup.resolve(name));
+      Files.writeString(backup.resolve(name), "{\"authInfo\":1}");
+      assertEquals(List.of(name + " is missing or damaged"), BackupRestore.faults(backup));
+      Files.write(backup.resolve(name), content);
+    }
+    Files.delete(backup.resolve("notebook/plan_A.zpln"));
+    assertEquals(1, BackupRestore.faults(backup).size());
+  }
+
+  @Test
+  public void credentialsStayEncryptedAndNeedTheirKey() throws IOException {
+    String secret = KEY.encrypt("{\"db\":{\"password\":\"spring\"}}");
+    disk.entries.put(
+        Keys.credential("ann"), EntryValue.credential(new CredentialEntry().setEncrypted(secret)));
+    assertTrue(export().get(0).contains("credentials of user ann"));
+    assertEquals(List.of(), disk.export().write(backup, KEY, List.of()));
+    Path file = backup.resolve("conf/credentials.json");
+    assertTrue(KEY.decrypt(Files.readString(file)).contains("spring"));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    assertThrows(IOException.class, () -> restore().restore(backup, CLEAR));
+    assertEquals(Map.of(), DiskNotes.sums(home));
+  }
+
+  @Test
+  public void anExportNamesWhatTheDiskLacksAndChangesNothing() throws IOException {
+    disk.save("A", "/plan", note("revision"));
+    disk.checkpoint("A", "first", 1_000);
+    Path damaged = disk.save("A", "/plan", note("last"));
+    Files.write(damaged, new byte[(int) Files.size(damaged)]);
+    Files.delete(disk.save("B", "/gone", note("only")));
+    disk.save("C", "/whole", note("whole"));
+    Map<String, String> before = DiskNotes.sums(cluster);
+    assertEquals(
+        List.of(
+            "Note /plan (A): edits after 1970-01-01T00:00:01Z can be missing",
+            "Note /gone (B): no state of it is whole"),
+        export());
+    assertEquals(
+        Map.of("/plan", "revision", "/whole", "whole"), imported(backup.resolve("notebook")));
+    assertEquals(before, DiskNotes.sums(cluster));
+  }
+
+  @Test
+  public void aLossDoesNotReplaceWhatAnEarlierBackupHas() throws Exception {
+    disk.save("A", "/plan", note("revision"));
+    Path revisions = disk.checkpoint("A", "first", 1_000);
+    Path newer = disk.save("A", "/plan", note("in the backup"));
+    export();
+    Files.delete(disk.save("A", "/plan", note("last")));
+    Files.delete(newer);
+    Files.delete(revisions);
+    assertEquals(2, export().size());
+    assertEquals(Map.of("/plan", "in the backup"), imported(backup.resolve("notebook")));
+    try (Git git = Git.open(backup.resolve("notebook").toFile())) {
+      RevCommit kept =
+          git.log().add(git.getRepository().resolve("before-loss")).call().iterator().next();
+      assertEquals("first", kept.getFullMessage());
+    }
+  }
+
+  private List<String> opened(String noteId) throws IOException {
+    DiskExport source = disk.export();
+    return paragraphs(
+        NoteSalvage.of(source, noteId, source.latest().get(Keys.content(noteId)).orElseThrow())
+            .withNotice(noteId, "/plan"));
+  }
+
+  @Test
+  public void aLostNoteOpensAtItsNewestWholeState() throws IOException {
+    Path revision = disk.save("A", "/plan", note("revision"));
+    disk.checkpoint("A", "first", 1_000);
+    Path copied = disk.save("A", "/plan", note("copied"));
+    disk.writeCopy();
+    Files.delete(copied);
+    assertEquals(List.of("copied"), opened("A"));
+
+    Files.delete(disk.save("A", "/plan", note("last")));
+    assertEquals("copied", opened("A").get(1));
+    Files.delete(disk.copy.resolve("plan_A.zpln"));
+    assertEquals("revision", opened("A").get(1));
+    assertTrue(opened("A").get(0).contains("edits after 1970-01-01T00:00:01Z can be missing"));
+    Files.delete(revision);
+    assertTrue(opened("A").get(0).contains("No earlier state is left"));
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import static org.junit.Assert.assertEquals;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.Test;
+
+public class BackupHealthTest {
+
+  private static String level(int hours, String failure) {
+    return BackupHealth.schedule(
+            "host1", Optional.of(Duration.ofHours(hours)), Duration.ofHours(1), failure)
+        .level;
+  }
+
+  @Test
+  public void aFailedOrOverdueBackupIsAWarning() {
+    assertEquals("ok", level(2, ""));
+    assertEquals("warning", level(3, ""));
+    assertEquals("warning", level(1, "The disk is full"));
+  }
+}
