@@ -13,6 +13,8 @@ Restores the Zeppelin in ZEPPELIN_HOME to its state before install.sh. Later cha
 zeppelin-env.sh and the data of the cluster are kept.
 
   --conf DIR         Zeppelin's conf folder (default: the folder that install.sh used)
+  --export DIR       first write the notes with their history, the settings and the credentials of
+                     the stopped server to DIR, for a Zeppelin without the module
 USAGE
 }
 
@@ -20,6 +22,7 @@ USAGE
 source "$(dirname -- "${BASH_SOURCE[0]}")/installation.sh"
 
 conf_option=''
+export_option=''
 
 mode() {
   # shellcheck disable=SC2012 # the mode is the first field
@@ -52,21 +55,42 @@ restore_env() {
   rm -f -- "$before"
 }
 
-# Prints where the data of the cluster is, if there is any.
-say_data() {
-  local data=cluster text outdated
-  outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
-  outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
-  outdated+=" 'Back to a plain Zeppelin' in docs/storage.md"
+# Prints zeppelin.cluster.dir. Fails if only zeppelin-site.xml has it.
+data_dir() {
+  local data=cluster text
   text=$(grep -s "' # zeppelin\.cluster\.dir\$" "$ours") || true
   if [[ $text =~ =\'(.*)\'\ # ]]; then
     data=${BASH_REMATCH[1]//"'\\''"/"'"}
   elif grep -qs 'zeppelin\.cluster\.dir' "$conf/zeppelin-site.xml"; then
+    return 1
+  fi
+  [[ $data == /* ]] || data=$home/$data
+  printf '%s' "$data"
+}
+
+export_data() {
+  local data
+  data=$(data_dir) || fail "zeppelin.cluster.dir is set in $conf/zeppelin-site.xml: run" \
+    "'zeppelin-cluster export', then this script without --export (nothing was changed)"
+  ZEPPELIN_CONF_DIR=$conf "$(dirname -- "${BASH_SOURCE[0]}")/zeppelin-cluster" export \
+    --zeppelin "$home" -- "$data" "$export_option" ||
+    fail "the export is not complete, so the module is still installed: correct the error above," \
+      "or run this script without --export"
+}
+
+# Prints where the data of the cluster is, if there is any.
+say_data() {
+  local data outdated
+  outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
+  outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
+  outdated+=" 'Back to a plain Zeppelin' in docs/storage.md:"
+  [[ -n $export_option ]] || outdated+=" 'zeppelin-cluster export' writes the notes with their history, and"
+  outdated+=" 'zeppelin-cluster restore' puts the export in place"
+  if ! data=$(data_dir); then
     say "The data of the cluster is kept in zeppelin.cluster.dir (see $conf/zeppelin-site.xml)." \
       "If it contains the directory notes: $outdated"
     return
   fi
-  [[ $data == /* ]] || data=$home/$data
   if [[ -d $data/notes ]]; then
     say "The data of the cluster is kept in $data. $outdated"
   elif [[ -d $data ]]; then
@@ -90,6 +114,10 @@ main() {
         [[ -n ${2:-} ]] || fail "$1 needs a value"
         conf_option=$2 && shift
         ;;
+      --export)
+        [[ -n ${2:-} ]] || fail "$1 needs a value"
+        export_option=$2 && shift
+        ;;
       -*) fail "option '$1' is unknown: see '$0 --help'" ;;
       *)
         ! $named || fail "only one ZEPPELIN_HOME is possible, but $zeppelin and $1 are given"
@@ -106,11 +134,13 @@ main() {
     [[ -z $foreign ]] ||
       fail "${foreign//$'\n'/ } was not installed by install.sh: remove it by hand" \
         "(nothing was changed)"
+    [[ -z $export_option ]] || export_data
     [[ ! -w $lib || ! -w $conf ]] || sweep
     say "The module is not installed in $home: nothing to take out"
     return
   fi
   require_writable
+  [[ -z $export_option ]] || export_data
   done=false
   trap '$done || say "${0##*/}: incomplete: correct the error above and run it again"' EXIT
   data=$(say_data 2>&1)

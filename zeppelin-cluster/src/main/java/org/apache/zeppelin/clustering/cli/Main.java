@@ -32,6 +32,8 @@ import picocli.CommandLine.ScopeType;
       MoveCommand.class,
       NoticeCommand.class,
       BackupCommand.class,
+      ExportCommand.class,
+      RestoreCommand.class,
       RollingRestartCommand.class,
       DoctorCommand.class,
       VerifyCommand.class,

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** The ways out of a cluster: backup, export and restore, to a cluster and to a plain Zeppelin. */
+public class BackupIT {
+
+  private static final Map<String, String> C_LOCALE = Map.of("LC_ALL", "C");
+  private static final String KEY = "zeppelin.credentials.encryptKey=0123456789abcdef";
+  private static final String HISTORY = "LIST_REVISION_HISTORY";
+  private static final String OWN = "zeppelin.cluster.notes.storage=auto";
+  private static final List<String> NAMES =
+      List.of("C++ basics", "Top 5% users", "Übersicht", "a#b? c: [d]", "é".repeat(110), "lost");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  /** Ids by name. */
+  private final Map<String, String> ids = new TreeMap<>();
+
+  @Test
+  public void everythingComesOutAgain() throws Exception {
+    Path first = folder.newFolder().toPath();
+    Path data = first.resolve("n1/raft");
+    Path backup = folder.newFolder().toPath();
+    Path export = folder.newFolder().toPath();
+    String schedule = "zeppelin.cluster.backup.dir=" + folder.newFolder();
+    Map<String, Object> content;
+    Map<String, String> paths;
+    try (RealCluster cluster =
+        RealCluster.up(first, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", schedule)) {
+      cluster.awaitOnline(1);
+      cluster.await(
+          "a scheduled backup",
+          () -> cluster.get(1, "/cluster/status").toString(),
+          status -> status.contains("The last good backup of"));
+      fill(cluster);
+      content = content(cluster);
+      paths = paths(cluster);
+      assertEquals("/Übersicht", paths.get(ids.get("Übersicht")));
+      assertTrue(backUp(cluster, backup).contains("is complete"));
+      assertTrue(run(first, 2, "restore", backup.toString()).contains("Stop it"));
+
+      cluster.script("kill", "1");
+      Map<Path, String> before = files(data);
+      assertTrue(run(first, 0, "export", data.toString(), export.toString()).contains("all data"));
+      assertEquals(before, files(data));
+
+      loseLastSegment(cluster, data);
+    }
+
+    Path second = folder.newFolder().toPath();
+    restore(second, backup, "n1/notebook", "zeppelin.cluster.addr=127.0.0.1:6000");
+    String files = "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
+    try (RealCluster cluster =
+        RealCluster.up(second, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", files)) {
+      cluster.awaitOnline(1);
+      cluster.await("the same paths", () -> paths(cluster), paths::equals);
+      assertEquals(content, content(cluster));
+    }
+
+    Path third = folder.newFolder().toPath();
+    restore(third, export, "notebook");
+    try (RealCluster plain = RealCluster.up(third, 1, "--plain", "--set", KEY)) {
+      assertEquals(paths.keySet(), paths(plain).keySet());
+      assertEquals(content, content(plain));
+    }
+  }
+
+  private void fill(RealCluster cluster) throws IOException, InterruptedException {
+    for (String name : NAMES) {
+      Map<String, Object> note = Map.of("name", "/" + name, "paragraphs", List.of());
+      String id = cluster.post(1, "/notebook/import", note).getAsString();
+      ids.put(name, id);
+      for (String revision : List.of("first", "zwölf")) {
+        cluster.paragraph(1, id, "%sample echo " + revision + name);
+        ask(cluster, "CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", revision), HISTORY);
+      }
+      cluster.paragraph(1, id, "%sample echo last");
+    }
+    cluster.changeSetting(1, "sample", each -> ZeppelinClient.setProperty(each, "tuned", "größer"));
+    cluster.put(1, "/credential", Map.of("entity", "db", "username", "ann", "password", "früh"));
+    cluster.post(
+        1,
+        "/interpreter/repository",
+        Map.of("id", "team", "url", "file:///repository", "username", "ann", "password", "x"));
+  }
+
+  /** Sends a message about a note, and returns the answer. */
+  private static JsonObject ask(
+      RealCluster cluster, String op, Map<String, String> data, String answer)
+      throws IOException, InterruptedException {
+    try (Browser browser = Browser.connect(cluster, 1)) {
+      browser.say(op, new Gson().toJsonTree(data).getAsJsonObject());
+      return cluster.await(answer, () -> browser.heard(answer), all -> !all.isEmpty()).get(0);
+    }
+  }
+
+  private void loseLastSegment(RealCluster cluster, Path data) throws Exception {
+    String id = ids.get("lost");
+    Path newest;
+    try (Stream<Path> segments = Files.list(data.resolve("notes").resolve(id))) {
+      newest =
+          segments
+              .max(
+                  Comparator.comparingLong(
+                      file -> Long.parseLong(file.toString().replaceAll(".*-", ""))))
+              .orElseThrow();
+    }
+    Files.delete(newest);
+    NoteBackups.delete(data.resolve("notebook-copy"));
+    cluster.script("start", "1");
+    cluster.awaitOnline(1);
+    String report = backUp(cluster, folder.newFolder().toPath());
+    assertTrue(report, report.contains("not complete") && report.contains(id));
+    List<String> texts = texts(cluster.get(1, "/notebook/" + id));
+    assertTrue(texts.toString(), texts.get(0).contains("newest whole state"));
+    assertTrue(texts.toString(), texts.contains("%sample echo zwölflost"));
+    cluster.put(1, "/notebook/" + id + "/rename", Map.of("name", "/found"));
+    assertEquals("/found", paths(cluster).get(id));
+    cluster.delete(1, "/notebook/" + id);
+    assertFalse(paths(cluster).containsKey(id));
+  }
+
+  private static Map<String, String> paths(RealCluster cluster)
+      throws IOException, InterruptedException {
+    Map<String, String> paths = new TreeMap<>();
+    for (JsonElement each : cluster.get(1, "/notebook").getAsJsonArray()) {
+      JsonObject note = each.getAsJsonObject();
+      paths.put(note.get("id").getAsString(), note.get("path").getAsString());
+    }
+    return paths;
+  }
+
+  /** Texts, revisions, settings and credentials, as users see them. */
+  private Map<String, Object> content(RealCluster cluster) throws Exception {
+    Map<String, Object> content = new TreeMap<>();
+    for (String id : ids.values()) {
+      content.put(id, texts(cluster.get(1, "/notebook/" + id)));
+      List<Object> history = new ArrayList<>();
+      JsonObject list = ask(cluster, HISTORY, Map.of("noteId", id), HISTORY);
+      for (JsonElement each : list.getAsJsonArray("revisionList")) {
+        JsonObject revision = each.getAsJsonObject();
+        Map<String, String> data =
+            Map.of("noteId", id, "revisionId", revision.get("id").getAsString());
+        JsonElement note = ask(cluster, "NOTE_REVISION", data, "NOTE_REVISION").get("note");
+        history.add(List.of(revision.get("message"), revision.get("time"), texts(note)));
+      }
+      assertEquals(id + " has " + history, 2, history.size());
+      content.put(id + " revisions", history);
+    }
+    JsonObject properties = cluster.setting(1, "sample").getAsJsonObject("properties");
+    content.put("setting", properties.getAsJsonObject("tuned").get("value"));
+    content.put(
+        "credentials",
+        cluster.await(
+            "credentials",
+            () -> cluster.get(1, "/credential"),
+            all -> all.toString().contains("ann")));
+    assertTrue(cluster.get(1, "/interpreter/repository").toString().contains("file:///repository"));
+    return content;
+  }
+
+  private static List<String> texts(JsonElement note) {
+    List<String> texts = new ArrayList<>();
+    for (JsonElement paragraph : note.getAsJsonObject().getAsJsonArray("paragraphs")) {
+      texts.add(paragraph.getAsJsonObject().get("text").getAsString());
+    }
+    return texts;
+  }
+
+  private static Map<Path, String> files(Path directory) throws IOException {
+    Map<Path, String> files = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(directory)) {
+      for (Path file : all.collect(Collectors.toList())) {
+        files.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+      }
+    }
+    return files;
+  }
+
+  private String backUp(RealCluster cluster, Path backup) throws Exception {
+    return run(folder.getRoot().toPath(), 0, "backup", backup.toString(), "--url", cluster.url(1));
+  }
+
+  /** Restores to a host whose server has never run. */
+  private static void restore(Path dir, Path backup, String notebook, String... more)
+      throws Exception {
+    List<String> settings = new ArrayList<>(List.of(more));
+    settings.add(KEY);
+    settings.add("zeppelin.notebook.dir=" + dir.resolve(notebook));
+    settings.add("zeppelin.cluster.dir=" + dir.resolve("n1/raft"));
+    Files.writeString(
+        Files.createDirectories(dir.resolve("n1/conf")).resolve("zeppelin-site.xml"),
+        settings.stream()
+            .map(each -> each.replace("=", "</name><value>"))
+            .map(each -> "<property><name>" + each + "</value></property>")
+            .collect(Collectors.joining("", "<configuration>", "</configuration>")));
+    String output = run(dir, 0, "restore", backup.toString());
+    assertTrue(output, output.contains("The backup is restored.\n"));
+  }
+
+  /** Runs the command line with the settings of server 1. */
+  private static String run(Path dir, int status, String... arguments) throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command =
+        new ArrayList<>(List.of(java, "-jar", System.getProperty("cluster.jar")));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    String release = System.getProperty("cluster.zeppelin", "");
+    builder
+        .environment()
+        .put("ZEPPELIN_HOME", release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    builder.environment().put("ZEPPELIN_CONF_DIR", dir.resolve("n1/conf").toString());
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(output, status, process.waitFor());
+    return output;
+  }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+
+/** Runs a class of the module in a JVM with Zeppelin's libraries and settings. */
+final class ZeppelinJvm {
+
+  /**
+   * Reads the settings in conf/zeppelin-env.sh like Zeppelin's own scripts. Of the options for
+   * Java, only the properties are used, and the file of install.sh with properties: the others can
+   * start agents. The first argument is the class path of the module.
+   */
+  private static final String SCRIPT =
+      String.join(
+          "\n",
+          "readonly zeppelin_cluster_module=$1; shift",
+          "env=$ZEPPELIN_CONF_DIR/zeppelin-env.sh",
+          "[ ! -r \"$env\" ] || . \"$env\" >/dev/null </dev/null",
+          "properties=()",
+          "for option in ${JAVA_OPTS:-} ${ZEPPELIN_JAVA_OPTS:-}; do",
+          "  case $option in",
+          // They would open the JMX port of the server a second time.
+          "    -Dcom.sun.management.*) ;;",
+          "    -D* | @*/zeppelin-cluster.options) properties+=(\"$option\") ;;",
+          "  esac",
+          "done",
+          "java=java; [ -z \"${JAVA_HOME:-}\" ] || java=$JAVA_HOME/bin/java",
+          "exec \"$java\" \"${properties[@]}\""
+              + " -cp \"$zeppelin_cluster_module:$ZEPPELIN_CONF_DIR:$ZEPPELIN_HOME/lib/*\" \"$@\"");
+
+  /** Only for a script with this name, zeppelin-env.sh sets what install.sh has stored. */
+  private static final String SCRIPT_NAME = "common.sh";
+
+  private final Path home;
+
+  /**
+   * @param home null if the user has named none
+   */
+  ZeppelinJvm(Path home) throws CommandException {
+    if (home == null || !Files.isDirectory(home.resolve("lib"))) {
+      throw new CommandException(
+          ExitStatus.USAGE,
+          (home == null ? "ZEPPELIN_HOME is missing" : home + " has no directory lib")
+              + ": name the directory of an unpacked release of Zeppelin");
+    }
+    this.home = home;
+  }
+
+  /**
+   * Returns the exit status.
+   *
+   * @param main the name of the class, and its arguments
+   * @param input for the standard input, in ASCII
+   */
+  int run(List<String> main, String input, PrintWriter out)
+      throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory("zeppelin-cluster");
+    Path script = directory.resolve(SCRIPT_NAME);
+    try {
+      Files.writeString(script, SCRIPT);
+      List<String> command =
+          new ArrayList<>(
+              List.of("bash", script.toString(), System.getProperty("java.class.path")));
+      command.addAll(main);
+      ProcessBuilder builder = new ProcessBuilder(command);
+      builder.environment().put("ZEPPELIN_HOME", home.toAbsolutePath().toString());
+      builder.environment().putIfAbsent("ZEPPELIN_CONF_DIR", home.toAbsolutePath() + "/conf");
+      Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+      try (OutputStream in = process.getOutputStream()) {
+        in.write(input.getBytes(StandardCharsets.US_ASCII));
+      }
+      out.print(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+      out.flush();
+      return process.waitFor();
+    } finally {
+      Files.deleteIfExists(script);
+      Files.delete(directory);
+    }
+  }
+}

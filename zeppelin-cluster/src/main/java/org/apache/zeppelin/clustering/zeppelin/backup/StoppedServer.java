@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.raft.StoredMetadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.storage.BackupRestore;
+import org.apache.zeppelin.clustering.storage.CredentialsFile;
+import org.apache.zeppelin.clustering.storage.DiskExport;
+import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
+import org.apache.zeppelin.clustering.zeppelin.config.DataPlaces;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+
+/** Entry point of the JVM that exports or restores the data of a server. */
+@TouchesZeppelin("read the settings without starting a server")
+public final class StoppedServer {
+
+  /** Followed by the directory of the server and the target. */
+  public static final String EXPORT = "export";
+
+  /** Followed by the backup. */
+  public static final String RESTORE = "restore";
+
+  /** As {@link #RESTORE}, also if the backup is unfinished or damaged. */
+  public static final String FORCE = "force";
+
+  public static final String EMPTY = "empty";
+
+  private static final int OK = 0;
+  private static final int INCOMPLETE = 1;
+  private static final int FAILED = 2;
+
+  private final PrintStream out;
+  private final DataPlaces places;
+  private final CredentialsFile credentials;
+
+  private StoppedServer(PrintStream out, ZeppelinConfiguration configuration) {
+    this.out = out;
+    this.places = new DataPlaces(configuration);
+    this.credentials = new ZeppelinCredentialsFile(configuration.getCredentialsEncryptKey());
+  }
+
+  /** Exit status: 1 if data are missing, 2 if a file or a setting cannot be used. */
+  public static void main(String[] arguments) {
+    PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    PrintStream err = System.err;
+    // Zeppelin's settings for its log can print to the console.
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setErr(System.out);
+    int status = FAILED;
+    try {
+      status = new StoppedServer(out, Releases.present().configuration()).run(arguments);
+    } catch (IOException | RuntimeException | Error e) {
+      boolean clear =
+          e instanceof Exception && e.getMessage() != null && !(e instanceof FileSystemException);
+      err.println(Words.printable(clear ? e.getMessage() : e.toString()));
+    }
+    // Threads of Zeppelin's libraries could prevent the end of the JVM.
+    System.exit(status);
+  }
+
+  private int run(String[] arguments) throws IOException {
+    if (arguments[0].equals(EXPORT)) {
+      return export(Path.of(arguments[1]), Path.of(arguments[2]));
+    }
+    StoredMetadata.requireStopped(places.cluster());
+    BackupRestore restore = new BackupRestore(places, Instant.now(), this::say);
+    if (arguments[0].equals(EMPTY)) {
+      restore.empty();
+      say("This server has no data. Restore the backup on another one, then start all servers.");
+      return OK;
+    }
+    Path backup = Path.of(arguments[1]);
+    List<String> lacks = new ArrayList<>(BackupRestore.faults(backup));
+    if (!lacks.isEmpty() && !arguments[0].equals(FORCE)) {
+      list("Nothing was changed. Use another backup, or --force to restore what is there:", lacks);
+      return INCOMPLETE;
+    }
+    lacks.addAll(BackupRestore.lacks(backup));
+    restore.restore(backup, credentials);
+    list(lacks.isEmpty() ? "The backup is restored." : "The backup is restored. It lacks:", lacks);
+    say(
+        places.imports()
+            ? "On each other server that has run before, run 'zeppelin-cluster restore --empty'."
+                + " Then start all servers. They import the notes."
+            : "Start Zeppelin.");
+    return OK;
+  }
+
+  private int export(Path directory, Path target) throws IOException {
+    StoredMetadata metadata = StoredMetadata.read(directory);
+    Path existing = target;
+    while (!Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    if (existing.toRealPath().startsWith(directory.toRealPath())) {
+      throw new IOException(target + " is in " + directory + ". Name a directory outside of it");
+    }
+    if (metadata.view().get(Keys.NOTE_STORE).isEmpty()) {
+      list("This directory has no notes. With a shared storage, copy that.", metadata.lacks());
+      return INCOMPLETE;
+    }
+    List<String> lacks =
+        new DiskExport(metadata.view(), directory.resolve("notes"), places.plainCopy(directory))
+            .write(target, credentials, metadata.lacks());
+    list(
+        "The export in "
+            + target
+            + (lacks.isEmpty() ? " has all data of this server." : " is not complete. It lacks:"),
+        lacks);
+    metadata.view().list(Keys.CONTENT_PREFIX).stream()
+        .mapToLong(Entry::getModifiedMillis)
+        .max()
+        .ifPresent(
+            millis ->
+                say(
+                    "The last save on this disk is of "
+                        + Instant.ofEpochMilli(millis)
+                        + ". A server that ran longer can have later ones."));
+    return lacks.isEmpty() ? OK : INCOMPLETE;
+  }
+
+  private void list(String heading, List<String> items) {
+    say(heading);
+    items.forEach(item -> say("  " + item));
+  }
+
+  private void say(String line) {
+    out.println(Words.printable(line));
+  }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.storage.BackupRestore;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+
+/**
+ * The directories that the settings name. Unlike {@link ClusterSettings}, this works without a
+ * cluster, and with data that a server would refuse.
+ */
+@TouchesZeppelin("find the data of a stopped server")
+public final class DataPlaces implements BackupRestore.Places {
+
+  private static final String LOCAL = "org.apache.zeppelin.storage.LocalConfigStorage";
+
+  private final ZeppelinConfiguration configuration;
+  private final SettingReader reader;
+
+  public DataPlaces(ZeppelinConfiguration configuration) {
+    this.configuration = configuration;
+    this.reader = new SettingReader(configuration);
+  }
+
+  @Override
+  public Path home() {
+    return Path.of(configuration.getZeppelinHome()).toAbsolutePath().normalize();
+  }
+
+  @Override
+  public Path cluster() {
+    return home().resolve(reader.text("zeppelin.cluster.dir", "cluster")).normalize();
+  }
+
+  @Override
+  public Optional<Path> plainCopy() {
+    return plainCopy(cluster());
+  }
+
+  /** The plain copy of a server with this zeppelin.cluster.dir. */
+  public Optional<Path> plainCopy(Path cluster) {
+    return Optional.of(reader.text("zeppelin.cluster.notes.copy.dir", "notebook-copy"))
+        .filter(copy -> !copy.isEmpty())
+        .map(copy -> cluster.resolve(copy).normalize());
+  }
+
+  @Override
+  public Path notebook() {
+    return StorageChoice.notebookDirectory(reader, home())
+        .orElseThrow(() -> notLocal("zeppelin.notebook.storage"))
+        .normalize();
+  }
+
+  @Override
+  public Path conf() {
+    if (!reader.text("zeppelin.config.storage.class", LOCAL).equals(LOCAL)) {
+      throw notLocal("zeppelin.config.storage.class");
+    }
+    return home().resolve(configuration.getConfigFSDir(true)).normalize();
+  }
+
+  @Override
+  public Path heliumConf() {
+    return home().resolve(configuration.getConfDir()).normalize();
+  }
+
+  @Override
+  public boolean imports() {
+    return ClusterSettings.wanted(configuration)
+        && !reader.text(StorageChoice.STORAGE, "auto").equals("shared");
+  }
+
+  private InvalidSettingException notLocal(String name) {
+    return new InvalidSettingException(
+        name,
+        reader.text(name, ""),
+        "a backup can only be restored to a directory of this machine",
+        "use Zeppelin's default, or copy notebook and conf of the backup to this storage");
+  }
+}
