@@ -167,7 +167,7 @@ final class NoteCopier {
     Note note = storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS);
     // A file that was copied by hand contains the id of its original.
     note.setId(info.getId());
-    note.setPath(info.getPath());
+    note.setPath(storage.formerPath(info.getId()).orElse(info.getPath()));
     return note;
   }
 
