@@ -36,6 +36,20 @@ public interface ClusterRest {
    */
   boolean aboutNote(String path);
 
+  /**
+   * Called before Zeppelin handles a call that names no note.
+   *
+   * @param path the part after {@code /api/}, still URL-encoded
+   */
+  void begins(String method, String path);
+
+  /**
+   * Saves what the call has changed. Called before an answer that reports success is sent.
+   *
+   * @return the answer to send instead; null if all changes are saved
+   */
+  Answer saveChanges();
+
   /** Called when the calling thread has handled a call of any kind. */
   void handled();
 
@@ -43,10 +57,10 @@ public interface ClusterRest {
   Answer forward(Call call);
 
   /**
-   * Checks the user's right to the note. Called on the note's owner, immediately before Zeppelin
-   * handles the call.
+   * Checks the user's right to the note, and records what the call may change. Called on the note's
+   * owner, immediately before Zeppelin handles the call.
    *
-   * @return the answer that denies access; null when the user has the right
+   * @return the answer that refuses the call; null when Zeppelin may handle it
    */
   Answer refusal(Call call, Asker asker);
 

@@ -35,6 +35,7 @@ import org.glassfish.jersey.server.spi.Container;
  *       a resource of the old cluster mode at this path.
  *   <li>It answers calls for which Zeppelin would use the data of one server only.
  *   <li>It forwards calls about a note to the owner of the note.
+ *   <li>It saves what a call has changed before the answer is sent.
  *   <li>It inserts the ticket into answers to the browser. Zeppelin never gets the ticket, because
  *       it would write it to its log.
  * </ul>
@@ -112,6 +113,8 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       byte[] body = request.getEntityStream().readAllBytes();
       request.setEntityStream(new ByteArrayInputStream(body));
       answer = note(cluster, call(request, body));
+    } else {
+      cluster.rest().begins(request.getMethod(), request.getUriInfo().getPath(false));
     }
     if (answer != null) {
       Response.ResponseBuilder response = Response.status(answer.status());
@@ -144,7 +147,17 @@ public final class RestFilter extends AbstractContainerLifecycleListener
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     Cluster cluster = ClusterHooks.cluster();
-    if (cluster != null && response.getEntity() instanceof String) {
+    if (cluster == null) {
+      return;
+    }
+    boolean succeeded = response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL;
+    ClusterRest.Answer unsaved = succeeded ? cluster.rest().saveChanges() : null;
+    if (unsaved != null) {
+      response.setStatus(unsaved.status());
+      response.setEntity(unsaved.json());
+      response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, unsaved.contentType());
+    }
+    if (response.getEntity() instanceof String) {
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
   }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.notes.Change;
 
 /**
  * Finds the note of a call to Zeppelin's REST API and the right that the call needs.
@@ -79,6 +80,38 @@ public final class NoteRequests {
       return method.equals("POST") ? Right.READ : Right.OWN;
     }
     return OWNERS_THIRD.contains(parts[2]) ? Right.OWN : Right.WRITE;
+  }
+
+  /** Returns whether the call creates or imports a note. */
+  public static boolean addsNote(String method, String path) {
+    String call = method + " " + String.join("/", parts(path));
+    return call.equals("POST notebook") || call.equals("POST notebook/import");
+  }
+
+  /** Returns what a call about a note may change. An unknown call may change the note. */
+  public static Change change(String method, String path) {
+    String[] parts = parts(path);
+    if (READING.contains(method) || byNotePath(parts) || restart(parts)) {
+      return Change.NOTHING;
+    }
+    if (parts[1].equals("run") || parts[1].equals("job")) {
+      boolean waits =
+          parts[1].equals("run") || parameter(path, "blocking").map(Boolean::valueOf).orElse(false);
+      return waits ? Change.RESULTS : Change.RUN;
+    }
+    if (parts.length == 2) {
+      return method.equals("POST") ? Change.NEW_NOTE : Change.TREE;
+    }
+    switch (parts[2]) {
+      case "permissions":
+        return Change.NOTHING;
+      case "rename":
+        return Change.TREE;
+      case "revision":
+        return Change.REVISION;
+      default:
+        return Change.NOTE;
+    }
   }
 
   /** A call that names the note by its path in the tree; exists since Zeppelin 0.12. */

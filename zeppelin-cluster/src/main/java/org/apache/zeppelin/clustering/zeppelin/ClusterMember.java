@@ -4,9 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.BackupSaves;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
@@ -19,6 +23,7 @@ import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeChanges;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
@@ -36,6 +41,8 @@ import org.apache.zeppelin.socket.NotebookServer;
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class ClusterMember {
 
+  private static final long LAST_SAVES_MILLIS = 5_000;
+
   private final ClusterServices services;
   private final Notices notices;
   private final MemberInterpreters interpreters;
@@ -47,6 +54,9 @@ final class ClusterMember {
   private final Recovery recovery;
   private final ZeppelinNotes localNotes;
   private final OpenNotes openNotes;
+  private final DelayedSaves delayedSaves;
+  private final RequestSaves saves;
+  private final BackupSaves backupSaves;
   private final MemberAccess access;
   private final ScheduledNotes cron;
   private final JobPages jobs;
@@ -128,11 +138,23 @@ final class ClusterMember {
             gateways.fence(),
             tree.paths(),
             browsers,
-            gateways.rest()::handle,
+            call -> backupSaves().handle(call, gateways.rest()::handle),
             services.retries()::submit,
             settings.notes(),
             services.release(),
             System::nanoTime);
+    this.delayedSaves =
+        new DelayedSaves(
+            openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
+    this.saves =
+        new RequestSaves(
+            openNotes.owners(),
+            localNotes,
+            delayedSaves,
+            noteId -> zeppelin.withNote(known, noteId, false, NoteState::of));
+    this.backupSaves =
+        new BackupSaves(
+            services.metadata(), peers, delayedSaves, settings.notes(), services.release());
     this.messages =
         new MessageRouter(
             settings.zeppelin(),
@@ -140,7 +162,8 @@ final class ClusterMember {
             browsers,
             openNotes.requests(),
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
-            subscriptions);
+            subscriptions,
+            saves);
     this.access =
         new MemberAccess(
             services,
@@ -197,6 +220,7 @@ final class ClusterMember {
     tree.start();
     interpreters.settings().start();
     openNotes.start();
+    delayedSaves.start();
     access.start();
     cron.start();
     search.start();
@@ -232,6 +256,9 @@ final class ClusterMember {
   void close() {
     draining.close();
     openNotes.leave();
+    // For the notes that were not released in time.
+    delayedSaves.flushAll(LAST_SAVES_MILLIS);
+    delayedSaves.close();
     search.close();
     jobs.close();
     cron.close();
@@ -275,6 +302,18 @@ final class ClusterMember {
 
   OpenNotes openNotes() {
     return openNotes;
+  }
+
+  DelayedSaves delayedSaves() {
+    return delayedSaves;
+  }
+
+  RequestSaves saves() {
+    return saves;
+  }
+
+  BackupSaves backupSaves() {
+    return backupSaves;
   }
 
   MemberAccess access() {

@@ -148,6 +148,7 @@ final class Gateways implements AutoCloseable {
             path -> joined.await().tree().local().noteAt(path),
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
+            () -> joined.present().map(ClusterMember::saves),
             user -> logins().roles(user));
     this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);
   }
@@ -168,6 +169,7 @@ final class Gateways implements AutoCloseable {
   }
 
   private void backUp(Path directory) throws IOException {
+    joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
     services
         .storage()
         .orElseThrow(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteFinder;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -39,7 +40,8 @@ final class NoteGateway implements ClusterNotes {
         || joined
             .present()
             .filter(member -> member.openNotes().owners().keeps(noteId))
-            .filter(member -> !member.localNotes().idle(noteId))
+            .filter(
+                member -> member.delayedSaves().has(noteId) || !member.localNotes().idle(noteId))
             .isEmpty();
   }
 
@@ -80,6 +82,7 @@ final class NoteGateway implements ClusterNotes {
       // until this thread has finished.
       return false;
     }
+    joined.await().saves().saveBegins(note.getId(), () -> NoteState.of(note));
     joined.await().tree().saves().begin(note, subject);
     own.saveBegins(note);
     return true;
@@ -92,6 +95,7 @@ final class NoteGateway implements ClusterNotes {
       own.saveEnds(note, completed);
       if (completed) {
         tree.local().saved(note.getId());
+        joined.await().saves().saveSucceeded(note.getId());
       }
     } finally {
       tree.saves().end(note);

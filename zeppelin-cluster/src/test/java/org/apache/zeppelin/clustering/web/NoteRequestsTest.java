@@ -7,8 +7,10 @@ import static org.junit.Assert.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.notes.Change;
 import org.junit.Test;
 
 public class NoteRequestsTest {
@@ -131,5 +133,37 @@ public class NoteRequestsTest {
       assertFalse(path, NoteRequests.possible(path));
       assertEquals(path, Optional.empty(), NoteRequests.noteId(path, new byte[0], Optional::of));
     }
+  }
+
+  @Test
+  public void eachCallSaysWhatItChanges() {
+    Map<Change, List<String>> calls =
+        Map.of(
+            Change.NOTHING,
+            List.of(
+                "GET notebook/N/revision",
+                "POST notebook/getByPath",
+                "PUT notebook/N/permissions",
+                "PUT interpreter/setting/restart/md"),
+            Change.TREE,
+            List.of("DELETE notebook/N", "PUT notebook/N/rename"),
+            Change.NEW_NOTE,
+            List.of("POST notebook/N"),
+            Change.REVISION,
+            List.of("POST notebook/N/revision", "PUT notebook/N/revision/R"),
+            Change.RUN,
+            List.of("POST notebook/job/N", "POST notebook/job/N/P", "DELETE notebook/job/N"),
+            Change.RESULTS,
+            List.of("POST notebook/run/N/P", "POST notebook/job/N?blocking=True"),
+            Change.NOTE,
+            List.of("POST notebook/cron/N", "POST helium/load/N/P", "PUT notebook/N/unknown"));
+    calls.forEach(
+        (change, all) ->
+            all.forEach(
+                call ->
+                    assertEquals(
+                        call,
+                        change,
+                        NoteRequests.change(call.split(" ")[0], call.split(" ")[1]))));
   }
 }

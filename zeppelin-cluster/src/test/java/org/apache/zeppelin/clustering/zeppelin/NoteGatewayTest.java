@@ -40,6 +40,20 @@ public class NoteGatewayTest {
     verify(own).saveBegins(note);
   }
 
+  @Test
+  public void aReloadDoesNotDiscardTypedText() {
+    ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
+    JoinedMember joined = mock(JoinedMember.class);
+    when(joined.present()).thenReturn(Optional.of(member));
+    when(member.openNotes().owners().keeps("note")).thenReturn(true);
+    when(member.localNotes().idle("note")).thenReturn(true);
+    NoteGateway notes =
+        new NoteGateway(mock(NoteFinder.class), mock(RecoveringRead.class), joined, own);
+    assertTrue(notes.mayReload("note"));
+    when(member.delayedSaves().has("note")).thenReturn(true);
+    assertFalse(notes.mayReload("note"));
+  }
+
   private boolean checkpointBegins(boolean ownStorage) throws IOException {
     ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
     when(member.treeChanges()).thenReturn(changes);

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.BrowserCall;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
@@ -33,6 +34,7 @@ public final class MessageRouter {
   private final UserRequests requests;
   private final MessageGate gate;
   private final Subscriptions subscriptions;
+  private final RequestSaves saves;
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
@@ -44,13 +46,15 @@ public final class MessageRouter {
       Browsers browsers,
       UserRequests requests,
       MessageGate gate,
-      Subscriptions subscriptions) {
+      Subscriptions subscriptions,
+      RequestSaves saves) {
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
     this.requests = requests;
     this.gate = gate;
     this.subscriptions = subscriptions;
+    this.saves = saves;
   }
 
   /**
@@ -65,6 +69,7 @@ public final class MessageRouter {
     }
     Optional<String> own = admitted(receiver, socket, text);
     if (own.isEmpty()) {
+      saves.discard();
       browsers.handled(requests, socket);
     }
     return own;
@@ -125,6 +130,7 @@ public final class MessageRouter {
                         "Operation not supported in a cluster: " + message.head.operation()));
     Routing routing = operation.routing();
     if (routing == Routing.NONE) {
+      saves.begin();
       return Optional.of(message.forZeppelin());
     }
     if (routing == Routing.FOLDER) {
@@ -143,6 +149,7 @@ public final class MessageRouter {
     }
     try {
       String admitted = gate.admit(operation, noteId, message.sender, message.forZeppelin());
+      saves.begin(noteId, operation.change());
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
@@ -215,6 +222,27 @@ public final class MessageRouter {
 
   /** Called when Zeppelin has handled the message that {@link #received} returned. */
   public void handled(NotebookSocket socket, String text) {
+    try {
+      save(socket);
+    } finally {
+      release(socket, text);
+    }
+  }
+
+  private void save(NotebookSocket socket) {
+    if (saves.hasFailed()) {
+      // Zeppelin has reported the failure, and another attempt would take as long.
+      saves.discard();
+      return;
+    }
+    try {
+      saves.complete(sentence -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
+    } catch (IOException e) {
+      refuse(socket, e);
+    }
+  }
+
+  private void release(NotebookSocket socket, String text) {
     requests.handled();
     Optional<Routing> routing =
         Operation.of(BrowserMessage.operationOf(text)).map(Operation::routing);

@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.notes.Change;
 
 /**
- * An operation that browsers may send, with the notes that it refers to and the right that it
- * needs. An operation that is not in the table below is refused. docs/design/operations-table.md
- * gives the reasons. Immutable.
+ * An operation that browsers may send, with the notes that it refers to, the right that it needs
+ * and what it changes. An operation that is not in the table below is refused.
+ * docs/design/operations-table.md gives the reasons. Immutable.
  */
 final class Operation {
 
@@ -27,11 +28,13 @@ final class Operation {
   private final String name;
   private final Routing routing;
   private final Right right;
+  private final Change change;
 
-  private Operation(String name, Routing routing, Right right) {
+  private Operation(String name, Routing routing, Right right, Change change) {
     this.name = name;
     this.routing = routing;
     this.right = right;
+    this.change = change;
   }
 
   /** Returns empty for an operation that browsers may not send. */
@@ -52,88 +55,92 @@ final class Operation {
     return Optional.ofNullable(right);
   }
 
+  Change change() {
+    return change;
+  }
+
   boolean opensNote() {
     return OPENING.contains(name);
   }
 
   private static Map<String, Operation> table() {
     Map<String, Operation> table = new TreeMap<>();
-    put(table, Routing.ID, READ, "GET_NOTE", "RELOAD_NOTE");
+    put(table, Routing.ID, READ, Change.NOTHING, "GET_NOTE", "RELOAD_NOTE");
     put(
         table,
         Routing.ID,
         WRITE,
+        Change.NOTE,
         "NOTE_UPDATE",
         "UPDATE_PERSONALIZED_MODE",
-        "RESTORE_NOTE",
         "PARAGRAPH_CLEAR_ALL_OUTPUT");
-    put(table, Routing.ID, OWN, "NOTE_RENAME", "DEL_NOTE", "MOVE_NOTE_TO_TRASH");
+    put(table, Routing.ID, WRITE, Change.TREE, "RESTORE_NOTE");
+    put(table, Routing.ID, OWN, Change.TREE, "NOTE_RENAME", "DEL_NOTE", "MOVE_NOTE_TO_TRASH");
     put(
         table,
         Routing.NOTE_ID,
         READ,
+        Change.NOTHING,
         "CONVERT_NOTE_NBFORMAT",
         "LIST_REVISION_HISTORY",
         "NOTE_REVISION",
         "NOTE_REVISION_FOR_COMPARE",
         "GET_INTERPRETER_BINDINGS");
+    put(table, Routing.NOTE_ID, RUN, Change.RUN, "RUN_ALL_PARAGRAPHS", "CANCEL_ALL_PARAGRAPHS");
     put(
         table,
         Routing.NOTE_ID,
         RUN,
-        "RUN_ALL_PARAGRAPHS",
-        "CANCEL_ALL_PARAGRAPHS",
+        Change.TYPING,
         "ANGULAR_OBJECT_UPDATED",
         "ANGULAR_OBJECT_CLIENT_BIND",
         "ANGULAR_OBJECT_CLIENT_UNBIND");
+    put(table, Routing.NOTE_ID, WRITE, Change.REVISION, "CHECKPOINT_NOTE", "SET_NOTE_REVISION");
     put(
         table,
         Routing.NOTE_ID,
         WRITE,
-        "CHECKPOINT_NOTE",
-        "SET_NOTE_REVISION",
+        Change.NOTE,
         "SAVE_INTERPRETER_BINDINGS",
         "SAVE_NOTE_FORMS",
         "REMOVE_NOTE_FORMS");
-    put(table, Routing.VIEWED, READ, "EDITOR_SETTING", "CLONE_NOTE");
-    put(
-        table,
-        Routing.VIEWED,
-        RUN,
-        "RUN_PARAGRAPH",
-        "PARAGRAPH_EXECUTED_BY_SPELL",
-        "CANCEL_PARAGRAPH");
+    put(table, Routing.VIEWED, READ, Change.NOTHING, "EDITOR_SETTING");
+    put(table, Routing.VIEWED, READ, Change.NEW_NOTE, "CLONE_NOTE");
+    put(table, Routing.VIEWED, RUN, Change.RUN, "RUN_PARAGRAPH", "CANCEL_PARAGRAPH");
+    put(table, Routing.VIEWED, RUN, Change.NOTE, "PARAGRAPH_EXECUTED_BY_SPELL");
     put(
         table,
         Routing.VIEWED,
         WRITE,
+        Change.NOTE,
         "COMMIT_PARAGRAPH",
-        "PATCH_PARAGRAPH",
         "INSERT_PARAGRAPH",
         "MOVE_PARAGRAPH",
         "COPY_PARAGRAPH",
         "PARAGRAPH_REMOVE",
-        "PARAGRAPH_CLEAR_OUTPUT",
-        "COMPLETION");
-    put(table, Routing.HOME, READ, "GET_HOME_NOTE");
+        "PARAGRAPH_CLEAR_OUTPUT");
+    put(table, Routing.VIEWED, WRITE, Change.TYPING, "PATCH_PARAGRAPH");
+    put(table, Routing.VIEWED, WRITE, Change.NOTHING, "COMPLETION");
+    put(table, Routing.HOME, READ, Change.NOTHING, "GET_HOME_NOTE");
     put(
         table,
         Routing.FOLDER,
         OWN,
+        Change.TREE,
         "REMOVE_FOLDER",
         "MOVE_FOLDER_TO_TRASH",
         "RESTORE_FOLDER",
         "FOLDER_RENAME",
         "RESTORE_ALL",
         "EMPTY_TRASH");
+    put(table, Routing.NONE, null, Change.NEW_NOTE, "NEW_NOTE", "IMPORT_NOTE");
     put(
         table,
         Routing.NONE,
         null,
+        Change.NOTHING,
         "LIST_NOTES",
         "RELOAD_NOTES_FROM_REPO",
-        "NEW_NOTE",
-        "IMPORT_NOTE",
         "LIST_CONFIGURATIONS",
         "GET_INTERPRETER_SETTINGS",
         "LIST_NOTE_JOBS",
@@ -145,9 +152,9 @@ final class Operation {
   }
 
   private static void put(
-      Map<String, Operation> table, Routing routing, Right right, String... names) {
+      Map<String, Operation> table, Routing routing, Right right, Change change, String... names) {
     for (String name : names) {
-      table.put(name, new Operation(name, routing, right));
+      table.put(name, new Operation(name, routing, right, change));
     }
   }
 }

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -43,6 +44,7 @@ public final class RestGateway implements ClusterRest {
   private final Function<String, Optional<String>> ids;
   private final NoteRights rights;
   private final Runnable handled;
+  private final Supplier<Optional<RequestSaves>> saves;
   private final Function<String, Set<String>> roles;
   private final ClientSessions sessions;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
@@ -53,6 +55,7 @@ public final class RestGateway implements ClusterRest {
    * @param requests waits until this server has joined the cluster
    * @param ids finds the id of a note by its path; also waits until this server has joined
    * @param handled called when the calling thread has handled a call; must not block
+   * @param saves empty until this server has joined
    * @param roles returns the current roles of a user
    */
   public RestGateway(
@@ -62,12 +65,14 @@ public final class RestGateway implements ClusterRest {
       Function<String, Optional<String>> ids,
       NoteRights rights,
       Runnable handled,
+      Supplier<Optional<RequestSaves>> saves,
       Function<String, Set<String>> roles) {
     this.sessions = sessions;
     this.roles = roles;
     this.ids = ids;
     this.rights = rights;
     this.handled = handled;
+    this.saves = saves;
     this.answers = answers;
     this.requests = requests;
   }
@@ -89,7 +94,31 @@ public final class RestGateway implements ClusterRest {
   }
 
   @Override
+  public void begins(String method, String path) {
+    if (NoteRequests.addsNote(method, path)) {
+      // Waits until this server has joined, as adding the note would.
+      requests.get();
+      saves.get().ifPresent(RequestSaves::begin);
+    }
+  }
+
+  @Override
+  public Answer saveChanges() {
+    Optional<RequestSaves> present = saves.get();
+    try {
+      if (present.isPresent()) {
+        present.get().complete(sentence -> {});
+      }
+      return null;
+    } catch (IOException e) {
+      LOGGER.warn("Changes of a REST call not saved", e);
+      return unavailable(e);
+    }
+  }
+
+  @Override
   public void handled() {
+    saves.get().ifPresent(RequestSaves::discard);
     handled.run();
   }
 
@@ -128,14 +157,28 @@ public final class RestGateway implements ClusterRest {
   @Override
   public Answer refusal(Call call, Asker asker) {
     Optional<String> noteId = NoteRequests.noteId(call.path(), call.body(), ids);
-    if (noteId.isEmpty() || !asker.hasToLogIn()) {
+    if (noteId.isEmpty()) {
       return null;
     }
+    Answer denied = asker.hasToLogIn() ? denial(call, noteId.get(), asker) : null;
+    Optional<RequestSaves> present = saves.get();
+    if (denied != null || present.isEmpty()) {
+      return denied;
+    }
+    try {
+      present.get().begin(noteId.get(), NoteRequests.change(call.method(), call.path()));
+      return null;
+    } catch (IOException e) {
+      return unavailable(e);
+    }
+  }
+
+  private Answer denial(Call call, String noteId, Asker asker) {
     Set<String> names = new HashSet<>(asker.roles());
     names.add(asker.name());
     Right right = NoteRequests.right(call.method(), call.path());
     return rights
-        .refusal(right, noteId.get(), asker.name(), names)
+        .refusal(right, noteId, asker.name(), names)
         .or(() -> refusalOfSession(call, asker.name(), names))
         .map(sentence -> answer(403, "FORBIDDEN", sentence))
         .orElse(null);
@@ -182,9 +225,13 @@ public final class RestGateway implements ClusterRest {
       return requests.get().forward(wire(noteId.get(), call)).map(RestGateway::answer).orElse(null);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("REST call failed method={} path={}", call.method(), call.path(), e);
-      return answer(
-          503, "SERVICE_UNAVAILABLE", e.getMessage() == null ? e.toString() : e.getMessage());
+      return unavailable(e);
     }
+  }
+
+  private static Answer unavailable(Exception e) {
+    return answer(
+        503, "SERVICE_UNAVAILABLE", e.getMessage() == null ? e.toString() : e.getMessage());
   }
 
   private static RestCall wire(String noteId, Call call) {

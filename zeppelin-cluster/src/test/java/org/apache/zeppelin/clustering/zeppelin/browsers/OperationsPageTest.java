@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.common.Message;
 import org.junit.Before;
 import org.junit.Test;
@@ -38,7 +39,10 @@ public class OperationsPageTest {
       String operation = cells.length > 5 ? cells[1].trim().split(" ")[0] : "";
       if (operation.matches("[A-Z_]+")) {
         handled.put(
-            operation, String.join(" ", cells[2].trim(), cells[3].trim(), cells[4].trim()).trim());
+            operation,
+            String.join(" ", cells[2].trim(), cells[3].trim(), cells[4].trim()).trim()
+                + ", changes "
+                + cells[5].trim());
       }
     }
   }
@@ -79,10 +83,14 @@ public class OperationsPageTest {
   private static String words(Operation operation) {
     String note = operation.routing().name().toLowerCase(Locale.ROOT);
     return String.join(
-            " ",
-            operation.routing().byOwner() ? "owner" : "own server",
-            operation.routing() == Routing.NONE ? "" : note.replace("note_id", "noteId"),
-            operation.right().map(Right::verb).orElse(""))
-        .trim();
+                " ",
+                operation.routing().byOwner() ? "owner" : "own server",
+                operation.routing() == Routing.NONE ? "" : note.replace("note_id", "noteId"),
+                operation.right().map(Right::verb).orElse(""))
+            .trim()
+        + ", changes "
+        + (operation.change() == Change.NOTHING
+            ? ""
+            : operation.change().name().toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 }

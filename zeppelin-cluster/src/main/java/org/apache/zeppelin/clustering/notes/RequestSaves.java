@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves what a user's request has changed, whether Zeppelin saves it, saves too early or does not
+ * save at all. If Zeppelin has saved a note during the request, the note is saved again only if it
+ * has changed since.
+ *
+ * <p>One thread handles a request. It calls {@code begin}, and finally {@link #complete} or {@link
+ * #discard}. On other threads, all methods do nothing.
+ */
+public final class RequestSaves {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(RequestSaves.class);
+
+  private final NoteOwners owners;
+  private final LocalNotes notes;
+  private final DelayedSaves delayed;
+  private final States states;
+  private final ThreadLocal<Request> requests = new ThreadLocal<>();
+
+  /** Describes the notes in memory. */
+  @FunctionalInterface
+  public interface States {
+    /** Two results are equal only if the note has the same content. */
+    Object of(String noteId) throws IOException;
+  }
+
+  private static final class Request {
+    private final Map<String, Change> changes = new HashMap<>();
+
+    /** The state of each note at the start of its last save. */
+    private final Map<String, Object> saved = new HashMap<>();
+
+    /** Notes whose last save has not succeeded. */
+    private final Set<String> failed = new HashSet<>();
+  }
+
+  public RequestSaves(NoteOwners owners, LocalNotes notes, DelayedSaves delayed, States states) {
+    this.owners = owners;
+    this.notes = notes;
+    this.delayed = delayed;
+    this.states = states;
+  }
+
+  /** Begins a request that names no note, but may add one. */
+  public void begin() {
+    requests.set(new Request());
+  }
+
+  /**
+   * Begins a request about a note. Call this on its owner, after the user's right was checked.
+   *
+   * @throws IOException if the request must not be handled, with a message for the user
+   */
+  public void begin(String noteId, Change change) throws IOException {
+    if (change == Change.REVISION) {
+      delayed.flush(noteId);
+    }
+    begin();
+    requests.get().changes.put(noteId, change);
+  }
+
+  /** Call this before each save of a note. */
+  public void saveBegins(String noteId, Supplier<Object> state) {
+    Request request = requests.get();
+    if (request != null) {
+      request.saved.put(noteId, state.get());
+      request.failed.add(noteId);
+    }
+  }
+
+  /** Call this after each save that has succeeded. */
+  public void saveSucceeded(String noteId) {
+    Request request = requests.get();
+    if (request != null) {
+      request.failed.remove(noteId);
+    }
+  }
+
+  /** True if Zeppelin has tried to save a note during this request, and has failed. */
+  public boolean hasFailed() {
+    Request request = requests.get();
+    return request != null && !request.failed.isEmpty();
+  }
+
+  /** Ends the request without a save. */
+  public void discard() {
+    requests.remove();
+  }
+
+  /**
+   * Ends the request, and saves its changes as {@link Change} describes.
+   *
+   * @param author gets a sentence if a save fails after this method has returned
+   * @throws IOException if a note was not saved, with a message for the user
+   */
+  public void complete(Consumer<String> author) throws IOException {
+    Request request = requests.get();
+    requests.remove();
+    if (request == null) {
+      return;
+    }
+    // A request that adds a note does not name it.
+    request.saved.keySet().forEach(noteId -> request.changes.putIfAbsent(noteId, Change.NEW_NOTE));
+    for (Map.Entry<String, Change> entry : request.changes.entrySet()) {
+      String noteId = entry.getKey();
+      Change change = entry.getValue();
+      try {
+        if (!isUnsaved(request, noteId, change)) {
+          continue;
+        }
+        if (change == Change.TYPING || change == Change.RUN) {
+          delayed.changed(noteId, author);
+        } else {
+          LOGGER.debug("Saving note after a request note={} change={}", noteId, change);
+          delayed.save(noteId);
+        }
+      } catch (IOException | RuntimeException e) {
+        // Another user may have removed the note.
+        if (notes.listed(noteId)) {
+          delayed.changed(noteId, again -> {});
+          throw new IOException(DelayedSaves.sentence(e), e);
+        }
+      }
+    }
+  }
+
+  private boolean isUnsaved(Request request, String noteId, Change change) throws IOException {
+    boolean runs = change == Change.RUN || change == Change.RESULTS;
+    if (!notes.listed(noteId) || (runs && !owners.keeps(noteId))) {
+      // The next owner continues a run, and saves its results.
+      return false;
+    }
+    if (request.saved.containsKey(noteId)) {
+      return request.failed.contains(noteId)
+          || !request.saved.get(noteId).equals(states.of(noteId));
+    }
+    return change == Change.NOTE || change == Change.TYPING || change == Change.RESULTS;
+  }
+}

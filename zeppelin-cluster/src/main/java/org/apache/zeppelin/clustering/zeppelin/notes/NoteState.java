@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import com.google.gson.ExclusionStrategy;
+import com.google.gson.FieldAttributes;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
+import java.util.Date;
+import java.util.Set;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
+
+/**
+ * Finds out whether a note in memory has changed. A state shares the texts and results with the
+ * note, so its cost does not depend on their length.
+ */
+@TouchesZeppelin("find out whether a note has changed since its last save")
+public final class NoteState {
+
+  /** These change while a paragraph runs, which saves the note itself. */
+  private static final Set<String> OF_RUN =
+      Set.of("status", "dateStarted", "progress", "runtimeInfos");
+
+  private static final Gson GSON =
+      new GsonBuilder()
+          .registerTypeHierarchyAdapter(
+              Date.class,
+              (JsonSerializer<Date>) (date, type, context) -> new JsonPrimitive(millis(date)))
+          .setExclusionStrategies(new Ignored())
+          .create();
+
+  private NoteState() {}
+
+  private static long millis(Date date) {
+    return date.toInstant().toEpochMilli();
+  }
+
+  /** Two results are equal only if the note has the same content. */
+  public static Object of(Note note) {
+    try {
+      return GSON.toJsonTree(note);
+    } catch (RuntimeException e) {
+      // Another thread has changed a map of the note. This state is equal to no other.
+      return new Object();
+    }
+  }
+
+  private static final class Ignored implements ExclusionStrategy {
+    @Override
+    public boolean shouldSkipField(FieldAttributes field) {
+      Class<?> of = field.getDeclaringClass();
+      // The tree has the path, and a save copies it to the note.
+      return of == Note.class
+          ? field.getName().equals("path")
+          : (of == Paragraph.class || of == Job.class) && OF_RUN.contains(field.getName());
+    }
+
+    @Override
+    public boolean shouldSkipClass(Class<?> type) {
+      return false;
+    }
+  }
+}
