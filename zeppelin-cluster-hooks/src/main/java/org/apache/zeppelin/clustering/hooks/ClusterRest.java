@@ -152,6 +152,7 @@ public interface ClusterRest {
     private final String contentType;
     private final byte[] body;
     private final Map<String, String> headers;
+    private final BodyParts parts;
 
     public Answer(int status, String json) {
       this(status, JSON, json.getBytes(StandardCharsets.UTF_8));
@@ -169,6 +170,17 @@ public interface ClusterRest {
      * @param headers additional headers
      */
     public Answer(int status, String contentType, byte[] body, Map<String, String> headers) {
+      this(status, contentType, body, headers, null);
+    }
+
+    /** An answer whose body is in {@link #parts} instead of {@link #body}. */
+    public Answer(int status, String contentType, BodyParts parts) {
+      this(status, contentType, new byte[0], Map.of(), parts);
+    }
+
+    private Answer(
+        int status, String contentType, byte[] body, Map<String, String> headers, BodyParts parts) {
+      this.parts = parts;
       this.status = status;
       this.contentType = contentType;
       this.body = body;
@@ -185,6 +197,11 @@ public interface ClusterRest {
 
     public byte[] body() {
       return body;
+    }
+
+    /** Null if {@link #body} has the body. */
+    public BodyParts parts() {
+      return parts;
     }
 
     public Map<String, String> headers() {

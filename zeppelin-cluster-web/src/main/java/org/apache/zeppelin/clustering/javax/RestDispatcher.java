@@ -7,9 +7,15 @@ import java.net.URI;
 import java.security.Principal;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.inject.Provider;
+import javax.ws.rs.HttpMethod;
+import javax.ws.rs.container.ContainerRequestContext;
+import javax.ws.rs.container.ContainerResponseContext;
 import javax.ws.rs.core.HttpHeaders;
 import javax.ws.rs.core.SecurityContext;
+import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.service.AuthenticationService;
 import org.glassfish.jersey.internal.MapPropertiesDelegate;
@@ -21,6 +27,9 @@ import org.glassfish.jersey.server.ContainerResponse;
 final class RestDispatcher implements ClusterRest.Dispatcher {
 
   private static final URI BASE = URI.create("http://cluster/api/");
+
+  /** Property of the requests of this class; it gets the text of the answer. */
+  private static final String TEXT = RestDispatcher.class.getName() + ".text";
 
   private final ApplicationHandler application;
   private final RoleLookup roles;
@@ -52,16 +61,38 @@ final class RestDispatcher implements ClusterRest.Dispatcher {
       request.header(HttpHeaders.ACCEPT, call.accept());
     }
     request.setEntityStream(new ByteArrayInputStream(call.body()));
+    AtomicReference<String> text = new AtomicReference<>();
+    request.setProperty(TEXT, (Consumer<String>) text::set);
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try {
       ContainerResponse response = application.apply(request, body).get();
       String type = response.getMediaType() == null ? null : response.getMediaType().toString();
-      return new ClusterRest.Answer(response.getStatus(), type, body.toByteArray());
+      return text.get() == null
+          ? new ClusterRest.Answer(response.getStatus(), type, body.toByteArray())
+          : new ClusterRest.Answer(response.getStatus(), type, new BodyParts.Text(text.get()));
     } catch (ExecutionException e) {
       throw new IllegalStateException("The REST call failed: " + e.getCause(), e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("This server is stopping", e);
+    }
+  }
+
+  /**
+   * Takes the text out of the answer to a call of this class, before Jersey writes it. A buffer
+   * would need several times its size, and Jersey reports success also if a write fails.
+   */
+  static void takeText(ContainerRequestContext request, ContainerResponseContext response) {
+    @SuppressWarnings("unchecked")
+    Consumer<String> text = (Consumer<String>) request.getProperty(TEXT);
+    if (text == null || request.getMethod().equals(HttpMethod.HEAD)) {
+      return;
+    }
+    if (response.getEntity() instanceof String) {
+      text.accept((String) response.getEntity());
+      response.setEntity("");
+    } else {
+      text.accept(null);
     }
   }
 

@@ -14,6 +14,7 @@ import javax.ws.rs.container.ContainerResponseFilter;
 import javax.ws.rs.container.PreMatching;
 import javax.ws.rs.core.HttpHeaders;
 import javax.ws.rs.core.Response;
+import javax.ws.rs.core.StreamingOutput;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -119,7 +120,13 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (answer != null) {
       Response.ResponseBuilder response = Response.status(answer.status());
       answer.headers().forEach(response::header);
-      if (answer.contentType() != null) {
+      if (answer.parts() != null) {
+        // Without the length, an answer that ends early would look complete.
+        response
+            .type(answer.contentType())
+            .header(HttpHeaders.CONTENT_LENGTH, answer.parts().bytes())
+            .entity((StreamingOutput) answer.parts()::writeTo);
+      } else if (answer.contentType() != null) {
         response.type(answer.contentType()).entity(answer.body());
       }
       request.abortWith(response.build());
@@ -160,6 +167,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (response.getEntity() instanceof String) {
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
+    RestDispatcher.takeText(request, response);
   }
 
   private ClusterRest.Call call(ContainerRequestContext request, byte[] body) {

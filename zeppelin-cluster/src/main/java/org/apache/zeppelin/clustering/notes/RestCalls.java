@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.UUID;
@@ -120,8 +121,12 @@ final class RestCalls {
   /**
    * Returns the answer, or one that says that there is none yet. A short answer stays for a minute:
    * the caller asks again if the connection breaks before the answer arrives.
+   *
+   * @param asked id of a call, or of a part of its {@link LongAnswer}
    */
-  RestAnswer later(String id) throws RefusedException, UnavailableException {
+  RestAnswer later(String asked) throws RefusedException, UnavailableException {
+    String[] names = asked.split("/", 2);
+    String id = names[0];
     Pending call = pending.get(id);
     if (call == null) {
       throw new RefusedException(self + " has no record of this call");
@@ -132,6 +137,10 @@ final class RestCalls {
         return new RestAnswer(0, ByteBuffer.wrap(NOTHING)).setPending(id);
       }
       RestAnswer answer = call.answer.get();
+      if (answer instanceof LongAnswer) {
+        LongAnswer parts = (LongAnswer) answer;
+        return names.length == 1 ? parts.offer(id) : part(id, parts, names[1]);
+      }
       if (answer.getBody().length > MAX_KEPT_BYTES) {
         pending.remove(id);
       }
@@ -142,6 +151,17 @@ final class RestCalls {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException(self + " is stopping");
+    }
+  }
+
+  private RestAnswer part(String id, LongAnswer answer, String name) throws RefusedException {
+    if (answer.endsWith(name)) {
+      pending.remove(id);
+    }
+    try {
+      return answer.part(name);
+    } catch (IOException | OutOfMemoryError e) {
+      throw new RefusedException(self + " could not send the answer: " + e);
     }
   }
 }

@@ -55,18 +55,23 @@ final class RestForwarder {
     String owner = first.get().server();
     RestAnswer answer = first.get().value();
     long pauseMillis = FIRST_PAUSE_MILLIS;
-    int failures = 0;
     while (answer.isSetPending()) {
-      String pending = answer.getPending();
+      if (LongAnswer.isOffer(answer)) {
+        return Optional.of(LongAnswer.accept(answer, id -> ask(owner, id)));
+      }
       pause(pauseMillis);
       pauseMillis = Math.min(MAX_PAUSE_MILLIS, 2 * pauseMillis);
+      answer = ask(owner, answer.getPending());
+    }
+    return Optional.of(answer);
+  }
+
+  /** Asks for an answer or a part of it, until the owner responds or is lost. */
+  private RestAnswer ask(String owner, String id) throws IOException {
+    for (int failures = 1; ; failures++) {
       try {
-        answer =
-            peers.callIdempotent(
-                owner, settings.callMillis(), client -> client.restAnswer(pending));
-        failures = 0;
+        return peers.callIdempotent(owner, settings.callMillis(), client -> client.restAnswer(id));
       } catch (RpcUnreachableException e) {
-        failures++;
         if (!peers.isListed(owner) || failures == MAX_FAILURES) {
           throw lost(owner, e);
         }
@@ -74,8 +79,8 @@ final class RestForwarder {
       } catch (TException e) {
         throw lost(owner, e);
       }
+      pause(MAX_PAUSE_MILLIS);
     }
-    return Optional.of(answer);
   }
 
   /** Forwarded REST calls and messages of browsers. */

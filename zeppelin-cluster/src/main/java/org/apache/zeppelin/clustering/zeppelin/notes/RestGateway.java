@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.LongAnswer;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
@@ -143,7 +145,12 @@ public final class RestGateway implements ClusterRest {
   public Answer ask(Call call) {
     try {
       Answer elsewhere = forward(call);
-      return elsewhere == null ? answer(handle(wire("", call))) : elsewhere;
+      Answer answer = elsewhere == null ? answer(handle(wire("", call))) : elsewhere;
+      return answer.parts() == null
+          ? answer
+          : new Answer(answer.status(), answer.contentType(), answer.parts().whole());
+    } catch (IOException e) {
+      return unavailable(e);
     } finally {
       handled();
     }
@@ -246,7 +253,9 @@ public final class RestGateway implements ClusterRest {
   }
 
   private static Answer answer(RestAnswer answer) {
-    return new Answer(answer.getStatus(), answer.getContentType(), answer.getBody());
+    return answer instanceof LongAnswer
+        ? new Answer(answer.getStatus(), answer.getContentType(), ((LongAnswer) answer).parts())
+        : new Answer(answer.getStatus(), answer.getContentType(), answer.getBody());
   }
 
   @Override
@@ -271,8 +280,12 @@ public final class RestGateway implements ClusterRest {
                   call.getBody(),
                   call.getContentType(),
                   call.getAccept()));
-      return new RestAnswer(answer.status(), ByteBuffer.wrap(answer.body()))
-          .setContentType(answer.contentType());
+      return answer.parts() != null
+          ? LongAnswer.of(answer.status(), answer.contentType(), answer.parts())
+          : new RestAnswer(answer.status(), ByteBuffer.wrap(answer.body()))
+              .setContentType(answer.contentType());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       caller.remove();
     }

@@ -12,6 +12,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.junit.Test;
 
+/** Which changes of a note after a save need another one. */
 public class NoteStateTest {
 
   private final Note note = new Note();
