@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertArrayEquals;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.real.NoteOperations.Step;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Server 1 handles each operation that changes a note, and is killed. Each operation has its own
+ * note, so that a later save cannot hide a missing one.
+ */
+public class OwnerCrashIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final Map<String, String> NOTE_IDS = new LinkedHashMap<>();
+  private static final Map<String, JsonObject> ACCEPTED = new LinkedHashMap<>();
+
+  private static Path dir;
+  private static RealCluster cluster;
+  private static String backedUp;
+  private static byte[] fromOwner;
+  private static byte[] forwarded;
+  private static String interrupted;
+
+  @BeforeClass
+  public static void workAndCrash() throws Exception {
+    dir = FOLDER.newFolder("cluster").toPath();
+    Path shiro = FOLDER.newFile("shiro.ini").toPath();
+    // Without a login, Zeppelin 0.12 accepts no schedule.
+    Logins.write(shiro);
+    cluster =
+        RealCluster.up(
+            dir,
+            3,
+            Map.of("ZEPPELIN_MEM", "-Xmx512m"),
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.notebook.cron.enable=true");
+    cluster = cluster.asSoonAsPossible(3, "ann", "spring");
+    cluster.awaitOnline(3);
+    // First, because a backup saves the changes of all notes.
+    typeAndBackUp();
+    for (List<Step> steps : NoteOperations.TYPING) {
+      walk(steps, true);
+    }
+    for (List<Step> steps : NoteOperations.OTHERS) {
+      walk(steps, false);
+    }
+    crashDuringALongAnswer();
+  }
+
+  @AfterClass
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static void typeAndBackUp() throws Exception {
+    NoteOperations note = new NoteOperations(cluster, "backed-up", 1);
+    note.take(NoteOperations.PATCH);
+    String file = "backed-up_" + note.noteId + ".zpln";
+    backedUp =
+        RealCluster.hasOwnStorageByDefault()
+            ? Files.readString(cluster.storedNotes(2).resolve(file))
+            : cluster.await(
+                "the typed text in the shared storage",
+                () -> Files.readString(dir.resolve("notebook").resolve(file)),
+                text -> text.contains("typed"));
+    note.close();
+  }
+
+  /** Every second operation goes through another server, unless that would own a new note. */
+  private static void walk(List<Step> steps, boolean typing) throws Exception {
+    Step last = steps.get(steps.size() - 1);
+    int number = NOTE_IDS.size();
+    NoteOperations note =
+        new NoteOperations(cluster, "note-" + number, last.makesNote() ? 1 : 1 + number % 2);
+    for (Step step : steps.subList(0, steps.size() - 1)) {
+      note.take(step);
+    }
+    JsonObject before = content(1, note.noteId);
+    Set<String> files = files(note.noteId);
+    note.take(last);
+    String noteId = last.makesNote() ? idOf("/made " + note.noteId) : note.noteId;
+    if (typing) {
+      // The other operations follow, so the commit of this file precedes the crash.
+      cluster.await(
+          "a save after " + last.operation, () -> files(noteId), all -> !files.containsAll(all));
+    }
+    if (last.operation.equals("RUN_PARAGRAPH")) {
+      cluster.await(
+          "the result",
+          () -> content(1, noteId).toString(),
+          text -> text.contains("\"data\":\"new"));
+    }
+    JsonObject after = content(1, noteId);
+    assertNotEquals(last.operation + " has changed nothing", before, after);
+    NOTE_IDS.put(last.operation, noteId);
+    ACCEPTED.put(last.operation, after);
+    note.close();
+  }
+
+  /** The answer is longer than the buffers of a connection, and a large part of the heap. */
+  private static void crashDuringALongAnswer() throws Exception {
+    String noteId = NoteOperations.imported(cluster, "large", 36, "0123456789".repeat(100_000));
+    try (InputStream own = download(1, noteId);
+        InputStream other = download(2, noteId)) {
+      fromOwner = own.readAllBytes();
+      forwarded = other.readAllBytes();
+    }
+    try (InputStream answer = download(2, noteId)) {
+      cluster.script("kill", "1");
+      try {
+        interrupted = "complete with " + answer.readAllBytes().length + " bytes";
+      } catch (IOException e) {
+        interrupted = "broken";
+      }
+    }
+  }
+
+  private static InputStream download(int server, String noteId) throws Exception {
+    URI note = URI.create(cluster.url(server) + "/api/notebook/" + noteId);
+    HttpResponse<InputStream> answer =
+        HttpClient.newHttpClient()
+            .send(
+                HttpRequest.newBuilder(note)
+                    .header("Cookie", "JSESSIONID=" + cluster.sessionId(server))
+                    .build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+    assertEquals(200, answer.statusCode());
+    assertEquals("application/json", answer.headers().firstValue("Content-Type").orElseThrow());
+    return answer.body();
+  }
+
+  private static String idOf(String path) throws Exception {
+    for (JsonElement note : cluster.get(1, "/notebook").getAsJsonArray()) {
+      if (note.getAsJsonObject().get("path").getAsString().equals(path)) {
+        return note.getAsJsonObject().get("id").getAsString();
+      }
+    }
+    throw new AssertionError("There is no note " + path);
+  }
+
+  /** The stored files of the note with their times. Unlike a backup, this causes no save. */
+  private static Set<String> files(String noteId) {
+    Set<String> found = new HashSet<>();
+    addFiles(dir.resolve(RealCluster.hasOwnStorageByDefault() ? "n1" : "notebook").toFile(), found);
+    found.removeIf(file -> !file.contains(noteId) || file.contains("notebook-copy"));
+    return found;
+  }
+
+  private static void addFiles(File file, Set<String> found) {
+    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    if (children == null) {
+      found.add(file + " " + file.lastModified());
+    } else {
+      Stream.of(children).forEach(child -> addFiles(child, found));
+    }
+  }
+
+  /** The note without what Zeppelin sets when it loads one. */
+  private static JsonObject content(int server, String noteId)
+      throws IOException, InterruptedException {
+    JsonObject note = cluster.get(server, "/notebook/" + noteId).getAsJsonObject();
+    JsonObject content =
+        only(note, "path", "config", "noteParams", "defaultInterpreterGroup", "angularObjects");
+    content.getAsJsonObject("config").remove("isZeppelinNotebookCronEnable");
+    JsonArray paragraphs = new JsonArray();
+    for (JsonElement paragraph : note.getAsJsonArray("paragraphs")) {
+      paragraphs.add(
+          only(
+              paragraph.getAsJsonObject(), "id", "title", "text", "config", "settings", "results"));
+    }
+    content.add("paragraphs", paragraphs);
+    return content;
+  }
+
+  private static JsonObject only(JsonObject object, String... fields) {
+    JsonObject part = new JsonObject();
+    Stream.of(fields).forEach(field -> part.add(field, object.get(field)));
+    return part;
+  }
+
+  @Test
+  public void theNextOwnerHasWhatEachOperationHasChanged() throws Exception {
+    List<String> lost = new ArrayList<>();
+    for (Map.Entry<String, JsonObject> accepted : ACCEPTED.entrySet()) {
+      String noteId = NOTE_IDS.get(accepted.getKey());
+      JsonObject found = cluster.await("the next owner", () -> content(2, noteId), note -> true);
+      if (!found.equals(accepted.getValue())) {
+        lost.add(accepted.getKey() + "\n had " + accepted.getValue() + "\n has " + found);
+      }
+    }
+    assertEquals("", String.join("\n", lost));
+  }
+
+  @Test
+  public void aBackupOnAnotherServerHasTheTypedText() {
+    assertTrue(backedUp, backedUp.contains("typed%sample"));
+  }
+
+  @Test
+  public void aLongAnswerIsTheSameThroughAnotherServer() {
+    assertTrue(fromOwner.length > 36_000_000);
+    assertArrayEquals(fromOwner, forwarded);
+  }
+
+  /** An answer that was complete at the crash would have been buffered. */
+  @Test
+  public void anAnswerThatTheCrashInterruptsLooksBroken() {
+    assertEquals("broken", interrupted);
+  }
+
+  /** {@code OperationsPageTest} compares the page with the code. */
+  @Test
+  public void eachOperationOfTheTableThatChangesANoteWasTried() throws IOException {
+    List<String> changing =
+        Files.readAllLines(Path.of("..", "docs", "design", "operations-table.md")).stream()
+            .filter(line -> line.matches("\\| [A-Z_]+ .*\\| (note|typing|new note) \\|.*"))
+            .map(line -> line.split(" ")[1])
+            .collect(Collectors.toList());
+    assertTrue(changing.toString(), changing.contains("PATCH_PARAGRAPH"));
+    changing.removeAll(ACCEPTED.keySet());
+    assertEquals(List.of(), changing);
+  }
+}
