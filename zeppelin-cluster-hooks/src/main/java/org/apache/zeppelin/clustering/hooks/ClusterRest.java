@@ -36,6 +36,20 @@ public interface ClusterRest {
    */
   boolean aboutNote(String path);
 
+  /**
+   * Called before Zeppelin handles a call that names no note.
+   *
+   * @param path the part after {@code /api/}, still URL-encoded
+   */
+  void begins(String method, String path);
+
+  /**
+   * Saves what the call has changed. Called before an answer that reports success is sent.
+   *
+   * @return the answer to send instead; null if all changes are saved
+   */
+  Answer saveChanges();
+
   /** Called when the calling thread has handled a call of any kind. */
   void handled();
 
@@ -43,10 +57,10 @@ public interface ClusterRest {
   Answer forward(Call call);
 
   /**
-   * Checks the user's right to the note. Called on the note's owner, immediately before Zeppelin
-   * handles the call.
+   * Checks the user's right to the note, and records what the call may change. Called on the note's
+   * owner, immediately before Zeppelin handles the call.
    *
-   * @return the answer that denies access; null when the user has the right
+   * @return the answer that refuses the call; null when Zeppelin may handle it
    */
   Answer refusal(Call call, Asker asker);
 
@@ -138,6 +152,7 @@ public interface ClusterRest {
     private final String contentType;
     private final byte[] body;
     private final Map<String, String> headers;
+    private final BodyParts parts;
 
     public Answer(int status, String json) {
       this(status, JSON, json.getBytes(StandardCharsets.UTF_8));
@@ -155,6 +170,17 @@ public interface ClusterRest {
      * @param headers additional headers
      */
     public Answer(int status, String contentType, byte[] body, Map<String, String> headers) {
+      this(status, contentType, body, headers, null);
+    }
+
+    /** An answer whose body is in {@link #parts} instead of {@link #body}. */
+    public Answer(int status, String contentType, BodyParts parts) {
+      this(status, contentType, new byte[0], Map.of(), parts);
+    }
+
+    private Answer(
+        int status, String contentType, byte[] body, Map<String, String> headers, BodyParts parts) {
+      this.parts = parts;
       this.status = status;
       this.contentType = contentType;
       this.body = body;
@@ -171,6 +197,11 @@ public interface ClusterRest {
 
     public byte[] body() {
       return body;
+    }
+
+    /** Null if {@link #body} has the body. */
+    public BodyParts parts() {
+      return parts;
     }
 
     public Map<String, String> headers() {

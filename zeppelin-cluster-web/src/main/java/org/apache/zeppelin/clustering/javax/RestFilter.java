@@ -14,6 +14,7 @@ import javax.ws.rs.container.ContainerResponseFilter;
 import javax.ws.rs.container.PreMatching;
 import javax.ws.rs.core.HttpHeaders;
 import javax.ws.rs.core.Response;
+import javax.ws.rs.core.StreamingOutput;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -35,6 +36,7 @@ import org.glassfish.jersey.server.spi.Container;
  *       a resource of the old cluster mode at this path.
  *   <li>It answers calls for which Zeppelin would use the data of one server only.
  *   <li>It forwards calls about a note to the owner of the note.
+ *   <li>It saves what a call has changed before the answer is sent.
  *   <li>It inserts the ticket into answers to the browser. Zeppelin never gets the ticket, because
  *       it would write it to its log.
  * </ul>
@@ -112,11 +114,19 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       byte[] body = request.getEntityStream().readAllBytes();
       request.setEntityStream(new ByteArrayInputStream(body));
       answer = note(cluster, call(request, body));
+    } else {
+      cluster.rest().begins(request.getMethod(), request.getUriInfo().getPath(false));
     }
     if (answer != null) {
       Response.ResponseBuilder response = Response.status(answer.status());
       answer.headers().forEach(response::header);
-      if (answer.contentType() != null) {
+      if (answer.parts() != null) {
+        // Without the length, an answer that ends early would look complete.
+        response
+            .type(answer.contentType())
+            .header(HttpHeaders.CONTENT_LENGTH, answer.parts().bytes())
+            .entity((StreamingOutput) answer.parts()::writeTo);
+      } else if (answer.contentType() != null) {
         response.type(answer.contentType()).entity(answer.body());
       }
       request.abortWith(response.build());
@@ -144,9 +154,20 @@ public final class RestFilter extends AbstractContainerLifecycleListener
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     Cluster cluster = ClusterHooks.cluster();
-    if (cluster != null && response.getEntity() instanceof String) {
+    if (cluster == null) {
+      return;
+    }
+    boolean succeeded = response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL;
+    ClusterRest.Answer unsaved = succeeded ? cluster.rest().saveChanges() : null;
+    if (unsaved != null) {
+      response.setStatus(unsaved.status());
+      response.setEntity(unsaved.json());
+      response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, unsaved.contentType());
+    }
+    if (response.getEntity() instanceof String) {
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
+    RestDispatcher.takeText(request, response);
   }
 
   private ClusterRest.Call call(ContainerRequestContext request, byte[] body) {

@@ -152,6 +152,7 @@ final class Gateways implements AutoCloseable {
             path -> joined.await().tree().local().noteAt(path),
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
+            () -> joined.present().map(ClusterMember::saves),
             user -> logins().roles(user));
     this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);
   }
@@ -172,6 +173,7 @@ final class Gateways implements AutoCloseable {
   }
 
   private List<String> backUp(Path directory) throws IOException {
+    joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
     return services
         .storage()
         .orElseThrow(

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -14,6 +15,8 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.LongAnswer;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -43,6 +46,7 @@ public final class RestGateway implements ClusterRest {
   private final Function<String, Optional<String>> ids;
   private final NoteRights rights;
   private final Runnable handled;
+  private final Supplier<Optional<RequestSaves>> saves;
   private final Function<String, Set<String>> roles;
   private final ClientSessions sessions;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
@@ -53,6 +57,7 @@ public final class RestGateway implements ClusterRest {
    * @param requests waits until this server has joined the cluster
    * @param ids finds the id of a note by its path; also waits until this server has joined
    * @param handled called when the calling thread has handled a call; must not block
+   * @param saves empty until this server has joined
    * @param roles returns the current roles of a user
    */
   public RestGateway(
@@ -62,12 +67,14 @@ public final class RestGateway implements ClusterRest {
       Function<String, Optional<String>> ids,
       NoteRights rights,
       Runnable handled,
+      Supplier<Optional<RequestSaves>> saves,
       Function<String, Set<String>> roles) {
     this.sessions = sessions;
     this.roles = roles;
     this.ids = ids;
     this.rights = rights;
     this.handled = handled;
+    this.saves = saves;
     this.answers = answers;
     this.requests = requests;
   }
@@ -89,7 +96,31 @@ public final class RestGateway implements ClusterRest {
   }
 
   @Override
+  public void begins(String method, String path) {
+    if (NoteRequests.addsNote(method, path)) {
+      // Waits until this server has joined, as adding the note would.
+      requests.get();
+      saves.get().ifPresent(RequestSaves::begin);
+    }
+  }
+
+  @Override
+  public Answer saveChanges() {
+    Optional<RequestSaves> present = saves.get();
+    try {
+      if (present.isPresent()) {
+        present.get().complete(sentence -> {});
+      }
+      return null;
+    } catch (IOException e) {
+      LOGGER.warn("Changes of a REST call not saved", e);
+      return unavailable(e);
+    }
+  }
+
+  @Override
   public void handled() {
+    saves.get().ifPresent(RequestSaves::discard);
     handled.run();
   }
 
@@ -114,7 +145,12 @@ public final class RestGateway implements ClusterRest {
   public Answer ask(Call call) {
     try {
       Answer elsewhere = forward(call);
-      return elsewhere == null ? answer(handle(wire("", call))) : elsewhere;
+      Answer answer = elsewhere == null ? answer(handle(wire("", call))) : elsewhere;
+      return answer.parts() == null
+          ? answer
+          : new Answer(answer.status(), answer.contentType(), answer.parts().whole());
+    } catch (IOException e) {
+      return unavailable(e);
     } finally {
       handled();
     }
@@ -128,14 +164,28 @@ public final class RestGateway implements ClusterRest {
   @Override
   public Answer refusal(Call call, Asker asker) {
     Optional<String> noteId = NoteRequests.noteId(call.path(), call.body(), ids);
-    if (noteId.isEmpty() || !asker.hasToLogIn()) {
+    if (noteId.isEmpty()) {
       return null;
     }
+    Answer denied = asker.hasToLogIn() ? denial(call, noteId.get(), asker) : null;
+    Optional<RequestSaves> present = saves.get();
+    if (denied != null || present.isEmpty()) {
+      return denied;
+    }
+    try {
+      present.get().begin(noteId.get(), NoteRequests.change(call.method(), call.path()));
+      return null;
+    } catch (IOException e) {
+      return unavailable(e);
+    }
+  }
+
+  private Answer denial(Call call, String noteId, Asker asker) {
     Set<String> names = new HashSet<>(asker.roles());
     names.add(asker.name());
     Right right = NoteRequests.right(call.method(), call.path());
     return rights
-        .refusal(right, noteId.get(), asker.name(), names)
+        .refusal(right, noteId, asker.name(), names)
         .or(() -> refusalOfSession(call, asker.name(), names))
         .map(sentence -> answer(403, "FORBIDDEN", sentence))
         .orElse(null);
@@ -182,9 +232,13 @@ public final class RestGateway implements ClusterRest {
       return requests.get().forward(wire(noteId.get(), call)).map(RestGateway::answer).orElse(null);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("REST call failed method={} path={}", call.method(), call.path(), e);
-      return answer(
-          503, "SERVICE_UNAVAILABLE", e.getMessage() == null ? e.toString() : e.getMessage());
+      return unavailable(e);
     }
+  }
+
+  private static Answer unavailable(Exception e) {
+    return answer(
+        503, "SERVICE_UNAVAILABLE", e.getMessage() == null ? e.toString() : e.getMessage());
   }
 
   private static RestCall wire(String noteId, Call call) {
@@ -199,7 +253,9 @@ public final class RestGateway implements ClusterRest {
   }
 
   private static Answer answer(RestAnswer answer) {
-    return new Answer(answer.getStatus(), answer.getContentType(), answer.getBody());
+    return answer instanceof LongAnswer
+        ? new Answer(answer.getStatus(), answer.getContentType(), ((LongAnswer) answer).parts())
+        : new Answer(answer.getStatus(), answer.getContentType(), answer.getBody());
   }
 
   @Override
@@ -224,8 +280,12 @@ public final class RestGateway implements ClusterRest {
                   call.getBody(),
                   call.getContentType(),
                   call.getAccept()));
-      return new RestAnswer(answer.status(), ByteBuffer.wrap(answer.body()))
-          .setContentType(answer.contentType());
+      return answer.parts() != null
+          ? LongAnswer.of(answer.status(), answer.contentType(), answer.parts())
+          : new RestAnswer(answer.status(), ByteBuffer.wrap(answer.body()))
+              .setContentType(answer.contentType());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       caller.remove();
     }
