@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /**
  * Runs several {@link SimulatedServer}s in one JVM and executes the commands of {@link ScaleBench}.
@@ -51,10 +53,18 @@ public final class Herd {
       int port = Integer.parseInt(ports[i]);
       servers.add(new SimulatedServer(all.get(i), all, port, dir.resolve("server-" + i)));
     }
-    for (SimulatedServer server : servers) {
-      server.start();
-    }
+    // The servers of a new cluster wait for each other, also for those of the next JVMs.
     answers.println("ready 0");
+    DaemonThreads.forEach(
+        "start",
+        servers,
+        server -> {
+          try {
+            server.start();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     Conversation.hold(answers, new Herd(servers, dir)::answer);
   }
 

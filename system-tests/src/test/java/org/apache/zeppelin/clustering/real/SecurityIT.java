@@ -239,16 +239,21 @@ public class SecurityIT {
   /** Starts three servers, unless they run. The last one has another secret than the others. */
   private static RealCluster guarded() throws Exception {
     if (guarded == null) {
+      Path last = secret(SECRET);
       guarded =
           RealCluster.up(
               FOLDER.newFolder("guarded").toPath(),
               SERVERS,
-              // With own storage, a new cluster would wait for the rejected server.
               "--shared-storage",
               "--set",
               SecuritySettings.SECRET_FILE + "=" + secret(SECRET),
               "--set",
-              SERVERS + ":" + SecuritySettings.SECRET_FILE + "=" + secret(OTHER));
+              SERVERS + ":" + SecuritySettings.SECRET_FILE + "=" + last);
+      // A new cluster would wait for a rejected server.
+      guarded.awaitOnline(SERVERS);
+      guarded.script("kill", String.valueOf(SERVERS));
+      Files.writeString(last, OTHER);
+      guarded.script("start", String.valueOf(SERVERS));
       guarded.await(
           "the servers with the same secret are online",
           () -> guarded.servers(1),

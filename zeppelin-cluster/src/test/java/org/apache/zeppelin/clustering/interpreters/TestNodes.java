@@ -40,9 +40,17 @@ public final class TestNodes {
 
   /** Starts the servers and waits until all are online and the placement can use them. */
   public static void start(List<TestNode> nodes) throws Exception {
-    for (TestNode node : nodes) {
-      node.start();
-    }
+    // Together, because the servers of a new cluster wait for each other.
+    DaemonThreads.forEach(
+        "start",
+        nodes,
+        node -> {
+          try {
+            node.start();
+          } catch (Exception e) {
+            throw new AssertionError("A server did not start", e);
+          }
+        });
     await(
         "every server has a session",
         () -> nodes.stream().allMatch(n -> n.servers.session().isPresent()));

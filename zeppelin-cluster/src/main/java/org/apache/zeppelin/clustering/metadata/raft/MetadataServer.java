@@ -139,18 +139,26 @@ public final class MetadataServer implements AutoCloseable {
    * this server is a member: see {@link #awaitMember}. After a failure, only {@link #close} can be
    * called.
    *
+   * <p>A server without metadata first waits for the others, without a timeout: see {@link
+   * ClusterFormation}. An interrupt ends the wait.
+   *
    * @param duties what this server does while it leads
    * @throws MetadataException if the server cannot start; the message says why and what to do
    */
-  public synchronized void start(LeaderDuties duties) {
+  public void start(LeaderDuties duties) {
+    start(duties, LOG::warn);
+  }
+
+  /**
+   * @param told gets messages for people while this server waits for the others
+   */
+  synchronized void start(LeaderDuties duties, Consumer<String> told) {
     if (life != Life.NEW) {
       throw new IllegalStateException("The metadata is " + life + " and cannot start");
     }
     life = Life.STARTED;
-    boolean join =
-        membershipMonitor.joins(
-            node.former(),
-            statusClient.askPatiently(membership.others(), settings.attemptTimeoutMillis()));
+    boolean former = node.former();
+    boolean join = membershipMonitor.joins(former, askOthers(former, told));
     role = new LeaderRole(duties, node::leadingTerm);
     answers = new LeaderAnswers(answering, role, requests.reads()::confirm, appliedState::reached);
     node.start(
@@ -171,6 +179,15 @@ public final class MetadataServer implements AutoCloseable {
     role.start();
     reachability.start();
     LOG.info("Metadata started server={} members={}", settings.serverId(), membership.members());
+  }
+
+  private List<PeerStatus> askOthers(boolean former, Consumer<String> told) {
+    if (former) {
+      return statusClient.askPatiently(membership.others(), settings.attemptTimeoutMillis());
+    }
+    try (ClusterFormation formation = new ClusterFormation(settings, channels)) {
+      return formation.await(statusClient, membership.others(), told);
+    }
   }
 
   /**

@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,7 @@ final class PeerStatusClient {
   private final RaftClientRpc rpc;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
+  private final Map<String, String> errors = new ConcurrentHashMap<>();
 
   /**
    * @param rpc used by this object only, because a failed query closes its connection
@@ -104,6 +107,11 @@ final class PeerStatusClient {
     return told;
   }
 
+  /** Why the server is missing in the last result of {@link #askAll}, for people. */
+  String lastError(String server) {
+    return errors.getOrDefault(server, "timeout");
+  }
+
   private static boolean listens(String server) {
     return new ConnectProbe(CONNECT_MILLIS)
             .probe(RaftOptions.host(server), RaftOptions.port(server))
@@ -113,8 +121,10 @@ final class PeerStatusClient {
   /** Returns null if the server does not answer. */
   private PeerStatus answer(String server) {
     try {
+      errors.remove(server);
       return ask(server);
     } catch (IOException e) {
+      errors.put(server, Reachability.reason(e));
       LOG.debug("Server does not answer server={}", server, e);
       failed(server, e);
       return null;

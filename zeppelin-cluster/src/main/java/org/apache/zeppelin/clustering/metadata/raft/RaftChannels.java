@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +70,11 @@ final class RaftChannels {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, types) -> customize(builder.intercept(votes), admitted, nanoTicker));
     return parameters;
+  }
+
+  /** For a server that is no member yet. It accepts every certificate of a trusted authority. */
+  NettyServerBuilder open(InetSocketAddress address) {
+    return customize(NettyServerBuilder.forAddress(address), peer -> true, System::nanoTime);
   }
 
   private NettyServerBuilder customize(

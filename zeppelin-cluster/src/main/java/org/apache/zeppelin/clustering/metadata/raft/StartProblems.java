@@ -33,11 +33,11 @@ final class StartProblems {
       probe.setReuseAddress(true);
       probe.bind(new InetSocketAddress(InetAddress.getByName(settings.bindAddress()), port));
     } catch (IOException e) {
-      throw portTaken(e);
+      throw portTaken(settings, e);
     }
   }
 
-  private MetadataException portTaken(Throwable cause) {
+  static MetadataException portTaken(MetadataSettings settings, Throwable cause) {
     return new MetadataException(
         "zeppelin.cluster.addr names "
             + settings.serverId()
@@ -59,7 +59,7 @@ final class StartProblems {
         return (MetadataException) t;
       }
       if (t instanceof BindException) {
-        return portTaken(t);
+        return portTaken(settings, t);
       }
       if (t instanceof OverlappingFileLockException
           || String.valueOf(t.getMessage()).contains("in_use.lock")) {

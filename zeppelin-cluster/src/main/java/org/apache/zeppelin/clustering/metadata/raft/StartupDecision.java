@@ -34,6 +34,15 @@ enum StartupDecision {
         : FORM;
   }
 
+  /**
+   * Whether the answers suffice for a server that has not run before. One report of a cluster is
+   * enough to join it. To form one, every other server must have answered.
+   */
+  static boolean isCertain(String self, List<String> others, List<PeerStatus> answers) {
+    return of(self, false, answers) == JOIN
+        || others.stream().allMatch(other -> answers.stream().anyMatch(t -> t.by().equals(other)));
+  }
+
   /** The status of the leader, if it has answered. */
   static Optional<PeerStatus> leader(List<PeerStatus> answers) {
     return answers.stream().filter(PeerStatus::belongs).filter(PeerStatus::leads).findFirst();

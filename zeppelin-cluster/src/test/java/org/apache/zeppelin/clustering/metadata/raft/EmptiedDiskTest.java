@@ -6,14 +6,12 @@ import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -33,7 +31,7 @@ public class EmptiedDiskTest {
   }
 
   private interface Start {
-    void of(TestCluster cluster, String emptied, String behind);
+    void of(TestCluster cluster, String emptied, String behind) throws Exception;
   }
 
   private void assertNothingIsLost(Start start) throws Exception {
@@ -80,21 +78,10 @@ public class EmptiedDiskTest {
       cluster.stop(emptied);
       cluster.stop(whole);
       StorageFiles.deleteAll(cluster.home(emptied));
-      copy(cluster.home(whole).resolve("raft"), cluster.home(emptied).resolve("raft"));
+      StorageFiles.copy(cluster.home(whole).resolve("raft"), cluster.home(emptied).resolve("raft"));
       cluster.startAll();
       assertTrue(cluster.get(emptied).get("note/acknowledged").get().isPresent());
       commit(cluster.get(emptied), "note/after");
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    List<Path> files;
-    try (Stream<Path> walk = Files.walk(from)) {
-      files = walk.collect(Collectors.toList());
-    }
-    Files.createDirectories(to.getParent());
-    for (Path file : files) {
-      Files.copy(file, to.resolve(from.relativize(file)));
     }
   }
 
@@ -113,8 +100,9 @@ public class EmptiedDiskTest {
   public void anEmptiedServerDoesNotVoteIfNoServerAnswers() throws Exception {
     assertNothingIsLost(
         (cluster, emptied, behind) -> {
-          cluster.start(emptied);
+          cluster.launch(emptied);
           cluster.start(behind);
+          Await.until("the emptied server runs", () -> cluster.runs(emptied));
         });
   }
 }

@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.MetadataSettings;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -38,9 +41,19 @@ public class FirstLeaderTest {
    * has voted for the first.
    */
   private void interrupt(TestCluster cluster, String one, String two) throws Exception {
-    cluster.start(one);
-    cluster.start(two);
-    cluster.leader();
+    // The other servers answer that they have no metadata, and do not start Raft.
+    List<ClusterFormation> others = new ArrayList<>();
+    for (String other : cluster.ids().subList(2, cluster.ids().size())) {
+      MetadataSettings settings = cluster.settings(other);
+      others.add(new ClusterFormation(settings, new RaftChannels(settings, Optional.empty())));
+    }
+    try {
+      others.forEach(ClusterFormation::listen);
+      DaemonThreads.forEach("start", List.of(one, two), cluster::start);
+      cluster.leader();
+    } finally {
+      others.forEach(ClusterFormation::close);
+    }
     cluster.stop(one);
     cluster.stop(two);
     // On a busy machine, the other server may have become the leader.

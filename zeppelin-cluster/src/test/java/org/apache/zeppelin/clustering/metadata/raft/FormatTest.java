@@ -57,9 +57,12 @@ public class FormatTest {
   @Test
   public void aServerStopsBeforeAFormatThatItDoesNotSupport() throws Exception {
     try (TestCluster cluster = cluster()) {
-      RaftMetadata newer = start(cluster, cluster.ids().get(0), NEW);
-      start(cluster, cluster.ids().get(1), NEW);
+      cluster.launch(cluster.ids().get(0));
+      cluster.launch(cluster.ids().get(1));
       RaftMetadata older = start(cluster, cluster.ids().get(2), OLD);
+      cluster.awaitAll();
+      RaftMetadata newer = cluster.get(cluster.ids().get(0));
+      commit(older, put("note/first", "x"));
       MetadataServer stopping = cluster.server(older.serverId());
 
       stopping.members().lead(older.serverId());

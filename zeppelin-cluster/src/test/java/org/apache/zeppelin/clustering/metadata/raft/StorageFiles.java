@@ -54,6 +54,17 @@ final class StorageFiles {
     return files(home, name -> name.startsWith("log_"));
   }
 
+  static void copy(Path from, Path to) throws IOException {
+    List<Path> files;
+    try (Stream<Path> walk = Files.walk(from)) {
+      files = walk.collect(Collectors.toList());
+    }
+    Files.createDirectories(to.getParent());
+    for (Path file : files) {
+      Files.copy(file, to.resolve(from.relativize(file)));
+    }
+  }
+
   static void deleteAll(Path directory) throws IOException {
     try (Stream<Path> walk = Files.walk(directory)) {
       for (Path path : walk.sorted(Comparator.reverseOrder()).collect(Collectors.toList())) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -30,8 +32,13 @@ final class TestCluster implements AutoCloseable {
   private final Optional<ClusterTls> tls;
   private final List<String> ids;
   private final Map<String, List<String>> settingOf;
-  private final Map<String, MetadataServer> running = new TreeMap<>();
-  private final Map<String, RecordingDuties> duties = new TreeMap<>();
+  private final Map<String, MetadataServer> running = new ConcurrentSkipListMap<>();
+  private final Map<String, RecordingDuties> duties = new ConcurrentSkipListMap<>();
+
+  /** The last message of each server that has waited for the others. */
+  private final Map<String, String> messages = new ConcurrentSkipListMap<>();
+
+  private final List<Thread> starting = new ArrayList<>();
 
   TestCluster(Path directory, int servers) throws IOException {
     this(directory, servers, UnaryOperator.identity());
@@ -91,14 +98,35 @@ final class TestCluster implements AutoCloseable {
   }
 
   TestCluster startAll() {
-    ids.forEach(this::start);
+    DaemonThreads.forEach("start", ids, this::start);
     return this;
+  }
+
+  /** Starts a server that may wait for others. Returns when it runs or waits. */
+  void launch(String id) throws Exception {
+    messages.remove(id);
+    starting.add(DaemonThreads.start("start", () -> start(id)));
+    Await.until(id + " runs or waits", () -> runs(id) || messages.containsKey(id));
+  }
+
+  boolean runs(String id) {
+    return running.containsKey(id);
+  }
+
+  /** Why the server waits for the others; empty if it has never waited. */
+  String message(String id) {
+    return messages.getOrDefault(id, "");
+  }
+
+  /** Waits until all servers run. */
+  void awaitAll() throws Exception {
+    Await.until("all servers run", () -> ids.stream().allMatch(this::runs));
   }
 
   RaftMetadata start(String id) {
     MetadataServer server = create(id);
     try {
-      server.start(duties.get(id));
+      server.start(duties.get(id), message -> messages.put(id, message));
     } catch (RuntimeException e) {
       server.close();
       throw e;
@@ -110,18 +138,20 @@ final class TestCluster implements AutoCloseable {
   /** Creates a server that is not started. The caller closes it. */
   MetadataServer create(String id) {
     duties.put(id, new RecordingDuties(id));
-    return new MetadataServer(
-        settings
-            .apply(
-                MetadataSettings.builder()
-                    .serverId(id)
-                    .servers(settingOf.getOrDefault(id, ids))
-                    .electionTimeoutMinMillis(300)
-                    .electionTimeoutMaxMillis(600)
-                    .requestTimeoutMillis(50_000)
-                    .storageDir(home(id)))
-            .build(),
-        tls);
+    return new MetadataServer(settings(id), tls);
+  }
+
+  MetadataSettings settings(String id) {
+    return settings
+        .apply(
+            MetadataSettings.builder()
+                .serverId(id)
+                .servers(settingOf.getOrDefault(id, ids))
+                .electionTimeoutMinMillis(300)
+                .electionTimeoutMaxMillis(600)
+                .requestTimeoutMillis(50_000)
+                .storageDir(home(id)))
+        .build();
   }
 
   void stop(String id) {
@@ -177,6 +207,12 @@ final class TestCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    stopAll();
+  }
+
+  void stopAll() {
+    starting.forEach(Thread::interrupt);
+    starting.forEach(Uninterruptibles::joinUninterruptibly);
     // Together: each would wait for the others, which do not answer any more.
     DaemonThreads.forEach("close", running.values(), MetadataServer::close);
     running.clear();
