@@ -123,7 +123,8 @@ final class SegmentTransfer {
         : "This server keeps the notes on its disk (zeppelin.cluster.notes.storage), and other servers use a shared"
             + " storage: "
             + String.join(", ", found)
-            + ". Stop all servers before you change this setting";
+            + ". To join them, set it to shared on this server. To move all notes to own storage,"
+            + " stop all servers first";
   }
 
   /**

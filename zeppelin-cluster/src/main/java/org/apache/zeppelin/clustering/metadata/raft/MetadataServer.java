@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -132,6 +134,15 @@ public final class MetadataServer implements AutoCloseable {
             server -> node.appenders().tellIfItHas(server, node.committed()),
             COMMITS_MILLIS);
     replacement = new LeaderReplacement(settings, node, membership, requests.peers(), reachability);
+  }
+
+  /**
+   * The format of the metadata in a storage directory; empty if no server has run there.
+   *
+   * @throws MetadataException if the directory cannot be read
+   */
+  public static OptionalInt storedFormat(Path directory) {
+    return StorageDirectory.storedFormat(directory);
   }
 
   /**

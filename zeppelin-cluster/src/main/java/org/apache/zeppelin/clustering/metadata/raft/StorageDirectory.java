@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,6 +59,21 @@ final class StorageDirectory {
     group = raftDir().resolve(groupId.getUuid().toString());
     identity = List.of("cluster=" + settings.clusterName(), "server=" + settings.serverId());
     understood = settings.format();
+  }
+
+  /** The format in the file {@code member}; empty if there is no such file. */
+  static OptionalInt storedFormat(Path home) {
+    Path marker = home.resolve(MARKER);
+    if (!Files.exists(marker)) {
+      return OptionalInt.empty();
+    }
+    try {
+      Matcher line = FORMAT_LINE.matcher(Files.readString(marker));
+      return OptionalInt.of(line.find() ? Integer.parseInt(line.group(1)) : Format.FIRST.number());
+    } catch (IOException e) {
+      throw new MetadataException(
+          "Cannot read the file " + marker + ": " + e + ". Check its disk and permissions.", e);
+    }
   }
 
   /** The directory of Ratis's groups. */

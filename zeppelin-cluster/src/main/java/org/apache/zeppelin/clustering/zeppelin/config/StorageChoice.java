@@ -6,6 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.ImportMarker;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
@@ -21,6 +24,9 @@ public final class StorageChoice {
   /** An empty file in zeppelin.cluster.dir. */
   private static final String WAS_SHARED = "uses-shared-storage";
 
+  /** An empty file in zeppelin.cluster.dir: the server had own storage at its first start. */
+  private static final String BEGAN_OWN = "began-with-own-storage";
+
   private StorageChoice() {}
 
   /**
@@ -35,8 +41,7 @@ public final class StorageChoice {
       case "own":
         return true;
       case "auto":
-        // Other storages, such as S3 or two storages, are the choice of an administrator.
-        return imported.isPresent() || notebook.filter(n -> !isShared(cluster, n)).isPresent();
+        return imported.isPresent() || isOwnByDefault(cluster, notebook);
       case "shared":
         if (imported.isPresent()) {
           throw new InvalidSettingException(
@@ -53,6 +58,18 @@ public final class StorageChoice {
     }
   }
 
+  /** A cluster keeps the storage that it has. Only a new one gets own storage. */
+  private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook) {
+    OptionalInt format = MetadataServer.storedFormat(cluster);
+    if (format.orElse(0) >= Format.OWN_NOTES) {
+      return true;
+    }
+    // The first release had only shared storages, and left no file that says so.
+    boolean isNew = format.isEmpty() || Files.exists(cluster.resolve(BEGAN_OWN));
+    // Other storages, such as S3 or two storages, are the choice of an administrator.
+    return isNew && notebook.filter(n -> !isShared(cluster, n)).isPresent();
+  }
+
   /** True if this server or another one has used the directory as a shared storage. */
   private static boolean isShared(Path cluster, Path notebook) {
     return Files.exists(cluster.resolve(WAS_SHARED))
@@ -62,18 +79,23 @@ public final class StorageChoice {
   /**
    * Keeps the choice for later starts. Otherwise a shared directory that is not mounted would look
    * like that of a new cluster.
+   *
+   * @param first true at the first start of this server
    */
-  public static void record(StorageSettings storage) {
+  public static void record(StorageSettings storage, boolean first) {
     Path file = storage.directory().resolveSibling(WAS_SHARED);
     try {
       if (storage.own()) {
         Files.deleteIfExists(file);
+        if (first) {
+          Files.writeString(file.resolveSibling(BEGAN_OWN), "");
+        }
       } else if (!Files.exists(file)) {
         Files.createFile(file);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "Cannot write " + file + ": check its disk and permissions", e);
+          "Cannot write to " + file.getParent() + ": check its disk and permissions", e);
     }
   }
 

@@ -166,8 +166,9 @@ public final class ClusterServices {
       throw new IllegalStateException(e.getMessage(), e);
     }
     metadata.watch(timeline);
+    boolean first = MetadataServer.storedFormat(settings.metadata().storageDir()).isEmpty();
     metadataServer.start(leader);
-    StorageChoice.record(settings.storage());
+    StorageChoice.record(settings.storage(), first);
     metadata.watch(new LostServers(clients, this::lost));
     leader.start(metadata);
     try {

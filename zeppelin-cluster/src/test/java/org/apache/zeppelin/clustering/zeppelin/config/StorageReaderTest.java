@@ -10,6 +10,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
@@ -64,10 +66,40 @@ public class StorageReaderTest {
   @Test
   public void aSharedDirectoryThatIsNotMountedStaysShared() throws IOException {
     home.newFolder("cluster");
-    StorageChoice.record(read(Map.of(STORAGE, "shared")));
+    StorageChoice.record(read(Map.of(STORAGE, "shared")), true);
     assertFalse(own(Map.of()));
-    StorageChoice.record(read(Map.of(STORAGE, "own")));
+    StorageChoice.record(read(Map.of(STORAGE, "own")), false);
     assertTrue(own(Map.of()));
+  }
+
+  /** Writes the file that a server leaves in its directory when it has run. */
+  private void hasRun(String formatLine) throws IOException {
+    Path cluster = Files.createDirectories(home.getRoot().toPath().resolve("cluster"));
+    Files.writeString(cluster.resolve("member"), "cluster=zeppelin\nserver=a:1\n" + formatLine);
+  }
+
+  @Test
+  public void aServerOfAReleaseWithoutOwnStorageKeepsItsSharedDirectory() throws IOException {
+    hasRun("");
+    assertFalse(own(Map.of()));
+    StorageChoice.record(read(Map.of(STORAGE, "own")), false);
+    assertFalse("after a refused start with another setting", own(Map.of()));
+  }
+
+  @Test
+  public void aNewServerKeepsOwnStorageBeforeTheClusterHasItsFormat() throws IOException {
+    StorageSettings first = read(Map.of());
+    hasRun("");
+    StorageChoice.record(first, true);
+    assertTrue(own(Map.of()));
+  }
+
+  @Test
+  public void aClusterKeepsOwnStorageWithoutTheSetting() throws IOException {
+    hasRun("format=3 (zeppelin-cluster 0.1.0 or later)\n");
+    home.newFolder("notebook", ".zeppelin-cluster");
+    assertTrue(own(Map.of()));
+    assertTrue(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo")));
   }
 
   @Test
