@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.clustering.rpc.RpcLimits;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.zeppelin.release.SiteSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /**
@@ -68,6 +70,7 @@ public final class ClusterSettings {
   private final long drainWaitMillis;
   private final long valuesTimeoutMillis;
   private final ZeppelinConfiguration zeppelin;
+  private final Set<String> names;
 
   private ClusterSettings(
       SettingReader reader, ZeppelinConfiguration zeppelin, String home, int webPort) {
@@ -121,6 +124,7 @@ public final class ClusterSettings {
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
+    this.names = reader.names();
   }
 
   private static ServerSettings serverSettings(SettingReader reader, int format) {
@@ -169,6 +173,19 @@ public final class ClusterSettings {
    */
   public List<String> servers() {
     return address.servers();
+  }
+
+  /** A warning for each setting of the module that is set but has no effect. */
+  public List<String> warnings() {
+    Set<String> given = new TreeSet<>(SiteSettings.names(zeppelin));
+    given.addAll(System.getProperties().stringPropertyNames());
+    given.addAll(System.getenv().keySet());
+    return UnknownSettings.warnings(given, names);
+  }
+
+  /** The names of all settings that have an effect. */
+  Set<String> names() {
+    return names;
   }
 
   /** Id of this server. */

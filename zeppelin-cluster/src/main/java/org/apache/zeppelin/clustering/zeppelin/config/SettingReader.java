@@ -17,14 +17,25 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
 final class SettingReader {
 
   private final ZeppelinConfiguration configuration;
+  private final Set<String> names = new TreeSet<>();
 
   SettingReader(ZeppelinConfiguration configuration) {
     this.configuration = configuration;
   }
 
+  /** The environment variable of a setting. */
+  static String variable(String name) {
+    return name.toUpperCase(Locale.ROOT).replace('.', '_');
+  }
+
+  /** The names of all settings that were read so far. */
+  Set<String> names() {
+    return Set.copyOf(names);
+  }
+
   String text(String name, String otherwise) {
-    String environment = name.toUpperCase(Locale.ROOT).replace('.', '_');
-    String value = configuration.getString(environment, name, otherwise);
+    names.add(name);
+    String value = configuration.getString(variable(name), name, otherwise);
     return value == null ? otherwise : value.trim();
   }
 

@@ -84,6 +84,7 @@ public final class Doctor {
       if (check) {
         StartCheck.require(
             zeppelin, Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
+        settings.warnings().forEach(findings::note);
         directories(settings, compared);
       }
       Facts facts =

@@ -150,6 +150,7 @@ final class Release010 implements ZeppelinRelease {
         SAVE,
         NoteConnections.TABLE,
         JobQueue.QUEUE,
+        SiteSettings.PROPERTIES,
         TicketEntries.NEW,
         ProcessServer.GROUP,
         ProcessServer.POOL,

@@ -107,6 +107,7 @@ abstract class SinceRelease012 extends SinceRelease011 {
             INDEX_PARAGRAPH,
             NoteConnections.TABLE,
             JobQueue.QUEUE,
+            SiteSettings.PROPERTIES,
             TicketEntries.NEW,
             ProcessServer.GROUP,
             ProcessServer.POOL,

@@ -156,6 +156,7 @@ public final class ClusterServices {
         settings.self(),
         settings.servers(),
         release);
+    settings.warnings().forEach(LOGGER::warn);
     if (settings.insecure()) {
       LOGGER.warn(SecurityWarning.warning(settings));
     }
