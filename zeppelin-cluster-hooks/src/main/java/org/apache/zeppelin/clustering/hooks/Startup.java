@@ -81,7 +81,8 @@ public final class Startup {
                         + " missing: put zeppelin-cluster-<version>.jar into Zeppelin's lib"));
   }
 
-  private static void refuse(Throwable cause) {
+  /** Logs why this server must not run, and ends the JVM. */
+  public static void refuse(Throwable cause) {
     String sentence = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     // Configuration errors need no stack trace.
     boolean explained = cause instanceof StartRefusedException;

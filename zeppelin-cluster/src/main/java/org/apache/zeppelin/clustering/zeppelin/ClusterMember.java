@@ -207,7 +207,7 @@ final class ClusterMember {
     services.service().serve(new AdminHandler(interpreters.logs(), notices, browsers));
     JoinedServers.watch(services.metadata(), interpreters.events()::sendToJoined);
     JoinedServers.watch(services.metadata(), notices::sendToJoined);
-    services.servers().start();
+    services.openSession();
   }
 
   private void listChanged() {

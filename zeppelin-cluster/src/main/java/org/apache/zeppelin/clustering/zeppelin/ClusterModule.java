@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.hooks.Startup;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class ClusterModule implements Cluster {
    */
   public void start() {
     Monitoring.publishReadiness(services);
-    services.start();
+    services.start(Startup::refuse);
   }
 
   /** Starts to handle calls from other servers, then opens this server's session. */

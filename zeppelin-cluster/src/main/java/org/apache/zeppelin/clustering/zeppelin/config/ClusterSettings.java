@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +66,7 @@ public final class ClusterSettings {
   private final int maxTunnels;
   private final NoteSettings notes;
   private final StorageSettings storage;
+  private final Optional<Path> sharedDirectory;
   private final LoginSettings logins;
   private final long cronWaitMillis;
   private final long drainWaitMillis;
@@ -92,6 +94,8 @@ public final class ClusterSettings {
     this.adminRole = reader.text("zeppelin.cluster.admin.role", "admin");
     this.rpcLimits = ConnectionReader.limits(reader);
     this.storage = StorageReader.read(reader, Path.of(home), rpcLimits);
+    this.sharedDirectory =
+        storage.own() ? Optional.empty() : StorageChoice.firstDirectory(reader, Path.of(home));
     int format = StorageReader.format(storage.own());
     this.serverSettings = serverSettings(reader, format);
     this.metadata = MetadataReader.read(reader, address, bind, name, Path.of(home), format);
@@ -261,6 +265,11 @@ public final class ClusterSettings {
 
   public NoteSettings notes() {
     return notes;
+  }
+
+  /** The directory of notes that all servers must share; empty with any other kind of storage. */
+  public Optional<Path> sharedDirectory() {
+    return sharedDirectory;
   }
 
   /** Where the notes are stored. */

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.net.URISyntaxException;
+import java.net.URI;
+import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ public final class StorageChoice {
 
   private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
   private static final String FILES = "org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
+  private static final String GITHUB = "org.apache.zeppelin.notebook.repo.GitHubNotebookRepo";
 
   /** An empty file in zeppelin.cluster.dir. */
   private static final String WAS_SHARED = "uses-shared-storage";
@@ -109,5 +113,25 @@ public final class StorageChoice {
     return files && !directory.contains(":")
         ? Optional.of(home.resolve(directory))
         : Optional.empty();
+  }
+
+  /**
+   * The directory from which Zeppelin reads notes, also if a remote repository or a second storage
+   * is behind it. Empty if the first storage is not a directory of this machine.
+   */
+  static Optional<Path> firstDirectory(SettingReader reader, Path home) {
+    String storage = reader.text("zeppelin.notebook.storage", GIT).split(",", -1)[0].trim();
+    if (!Set.of("", GIT, FILES, GITHUB).contains(storage)) {
+      return Optional.empty();
+    }
+    String directory = reader.text("zeppelin.notebook.dir", "notebook");
+    try {
+      // Zeppelin reads the value as a URI.
+      URI uri = new URI(directory);
+      boolean local = uri.getScheme() == null || uri.getScheme().equals("file");
+      return Optional.ofNullable(local ? uri.getPath() : null).map(home::resolve);
+    } catch (URISyntaxException e) {
+      return directory.contains(":") ? Optional.empty() : Optional.of(home.resolve(directory));
+    }
   }
 }

@@ -44,7 +44,7 @@ final class FactReader {
    * @throws IOException if a directory cannot be read, or the directory of the notes not be written
    */
   Facts read(String zeppelin, Path shiro) throws IOException {
-    Optional<Path> notes = settings.storage().own() ? Optional.empty() : compared.notes();
+    Optional<Path> notes = settings.sharedDirectory();
     Map<String, String> values = compared.values();
     values.put(StorageChoice.STORAGE, settings.storage().own() ? "own" : "shared");
     return new Facts(

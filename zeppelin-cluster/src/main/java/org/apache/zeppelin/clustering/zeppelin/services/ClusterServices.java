@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.services;
 
+import org.apache.zeppelin.clustering.hooks.StartRefusedException;
+import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,6 +67,8 @@ public final class ClusterServices {
   private final DeferredService service;
   private final RpcServer rpc;
   private final Optional<OwnStorage> storage;
+  private final SharedDirectoryCheck directory;
+  private final CompletableFuture<Void> directoryChecked = new CompletableFuture<>();
   private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
   private volatile boolean storageFenced;
 
@@ -72,6 +79,8 @@ public final class ClusterServices {
     this.tls = ClusterTls.open(settings.security());
     this.metadataServer = new MetadataServer(settings.metadata(), tls);
     this.metadata = metadataServer.metadata();
+    this.directory =
+        new SharedDirectoryCheck(metadata, settings.sharedDirectory(), metadataServer::stepDown);
     this.timeline = new Timeline(() -> metadata.status().servers());
     this.leader = new LeaderSessions(serverSettings, this::probe);
     this.servers =
@@ -148,9 +157,10 @@ public final class ClusterServices {
    * Starts the metadata, which other servers may need before this server is ready. Blocks until
    * this server is a member of the cluster.
    *
+   * @param refuse ends the server if a problem is found after this method has returned
    * @throws RuntimeException with a message that says what to change
    */
-  public void start() {
+  public void start(Consumer<RuntimeException> refuse) {
     LOGGER.info(
         "Server starts server={} servers={} version={}",
         settings.self(),
@@ -168,7 +178,7 @@ public final class ClusterServices {
     }
     metadata.watch(timeline);
     boolean first = MetadataServer.storedFormat(settings.metadata().storageDir()).isEmpty();
-    metadataServer.start(leader);
+    metadataServer.start(directory.addTo(leader));
     StorageChoice.record(settings.storage(), first);
     metadata.watch(new LostServers(clients, this::lost));
     leader.start(metadata);
@@ -179,6 +189,29 @@ public final class ClusterServices {
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
     }
     storage.ifPresent(OwnStorage::start);
+    // In the background: a server without a majority must start, and tell its users so.
+    DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
+  }
+
+  private void checkDirectory(Consumer<RuntimeException> refuse) {
+    try {
+      directory
+          .problem()
+          .map(StartRefusedException::new)
+          .ifPresentOrElse(refuse, () -> directoryChecked.complete(null));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      refuse.accept(e);
+    }
+  }
+
+  /**
+   * Opens this server's session as soon as its directory of notes is known to be shared. Without a
+   * session, a server owns no note.
+   */
+  public void openSession() {
+    directoryChecked.thenRun(servers::start);
   }
 
   /**
@@ -263,6 +296,7 @@ public final class ClusterServices {
     metadataServer.stepDown();
     rpc.close();
     leader.close();
+    directory.close();
     retries.close();
     storage.ifPresent(OwnStorage::close);
     clients.close();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -45,5 +47,22 @@ public class ClusterSettingsTest {
     assertEquals(3, ClusterSettings.read(configuration).metadata().format());
     set("zeppelin.cluster.notes.storage", "shared");
     assertEquals(2, ClusterSettings.read(configuration).metadata().format());
+  }
+
+  private Optional<Path> sharedDirectory(String storage, String directory) {
+    set("zeppelin.notebook.storage", storage.replace("*", "org.apache.zeppelin.notebook.repo."));
+    set("zeppelin.notebook.dir", directory);
+    return ClusterSettings.read(configuration).sharedDirectory();
+  }
+
+  @Test
+  public void theDirectoryOfTheFirstStorageMustBeShared() {
+    Optional<Path> notes = Optional.of(Path.of("/zeppelin/my notes"));
+    assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "my%20notes"));
+    assertEquals(notes, sharedDirectory("*GitNotebookRepo, *S3NotebookRepo", "my notes"));
+    assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "file:///zeppelin/my%20notes"));
+    assertEquals(Optional.empty(), sharedDirectory("*S3NotebookRepo,*GitNotebookRepo", "notes"));
+    assertEquals(Optional.empty(), sharedDirectory("*VFSNotebookRepo", "sftp://host/notes"));
+    assertEquals("own storage", Optional.empty(), sharedDirectory("*GitNotebookRepo", "notes"));
   }
 }

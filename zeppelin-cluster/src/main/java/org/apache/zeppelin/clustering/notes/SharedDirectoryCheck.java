@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.LeaderDuties;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out whether the directory of the notes is the same as that of the other servers. A starting
+ * server creates a file with a random name there, and the leader looks for it in its own directory.
+ * With a clone or a copy for each server, a new owner would save an old note over the newer one.
+ *
+ * <p>Any thread may call.
+ */
+public final class SharedDirectoryCheck implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(SharedDirectoryCheck.class);
+  private static final String TOPIC = "shared-directory";
+
+  /** Zeppelin skips files whose names begin with a dot. */
+  private static final String PREFIX = ".zeppelin-cluster-probe-";
+
+  /** A network file system can show a new file late. */
+  private static final int ATTEMPTS = 5;
+
+  private static final long PAUSE_MILLIS = 500;
+  private static final long LOOK_MILLIS = 1_000;
+
+  /** The first word of the leader's answer. The second one is its id. */
+  private enum Answer {
+    FOUND,
+    MISSING,
+    BUSY,
+    NO_DIRECTORY
+  }
+
+  private final Metadata metadata;
+  private final Optional<Path> directory;
+  private final Runnable stepDown;
+
+  /** A file system that hangs must not block the threads that answer heartbeats. */
+  private final ExecutorService disk = DaemonThreads.pool("cluster-directory-answer", 1);
+
+  /**
+   * @param directory empty if the notes are not in a shared directory
+   * @param stepDown transfers the leadership if this server leads
+   */
+  public SharedDirectoryCheck(Metadata metadata, Optional<Path> directory, Runnable stepDown) {
+    this.metadata = metadata;
+    this.directory = directory;
+    this.stepDown = stepDown;
+  }
+
+  /**
+   * Waits without a timeout until another server leads and answers. This server must be a member,
+   * and must not open a session before.
+   *
+   * @return why this server must not run, and what to do; empty if it may
+   */
+  public Optional<String> problem() throws InterruptedException {
+    int missed = 0;
+    while (directory.isPresent() && anotherServerVotes()) {
+      String[] reply;
+      try {
+        reply = ask(directory.get()).split(" ", 2);
+      } catch (IOException e) {
+        return Optional.of(
+            "Cannot write to the directory of the notes, "
+                + directory.get()
+                + ": "
+                + e
+                + ". Mount it, and let Zeppelin's user write to it.");
+      } catch (MetadataException e) {
+        // Former releases name the topic that they do not support.
+        if (String.valueOf(e.getMessage()).contains("'" + TOPIC + "'")) {
+          LOGGER.warn("Directory of notes not compared, the leader has an older release");
+          return Optional.empty();
+        }
+        LOGGER.debug("Directory of notes not compared yet", e);
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        continue;
+      }
+      Answer answer = Answer.valueOf(reply[0]);
+      String leader = reply[1];
+      if (leader.equals(metadata.serverId())) {
+        stepDown.run();
+      } else if (answer == Answer.FOUND || answer == Answer.NO_DIRECTORY) {
+        LOGGER.info("Directory of notes compared leader={} result={}", leader, answer);
+        return Optional.empty();
+      } else if (answer == Answer.MISSING && ++missed == ATTEMPTS) {
+        return Optional.of(notShared(leader));
+      }
+      // Random, or two starting servers could pass the leadership to each other for ever.
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
+    }
+    return Optional.empty();
+  }
+
+  private boolean anotherServerVotes() {
+    return !List.of(metadata.serverId()).containsAll(metadata.status().members().voters());
+  }
+
+  private String notShared(String leader) {
+    return "The directory of the notes, "
+        + directory.get()
+        + ", is not shared: server "
+        + leader
+        + " does not find a file that this server has written there. With a copy or a Git clone for"
+        + " each server, old notes would replace newer ones. Mount the same directory on all"
+        + " servers and set zeppelin.notebook.dir to it. Or stop all servers and set"
+        + " zeppelin.cluster.notes.storage=own on each.";
+  }
+
+  /** Each question has a new name, because clients of a network file system cache missing files. */
+  private String ask(Path notes) throws IOException {
+    String id = UUID.randomUUID().toString();
+    Path file = Files.createFile(Files.createDirectories(notes).resolve(PREFIX + id));
+    try {
+      byte[] reply = Blocking.await(metadata.askLeader(TOPIC, id.getBytes(StandardCharsets.UTF_8)));
+      return new String(reply, StandardCharsets.UTF_8);
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  /** Adds the answer to this check to the duties of a leader. */
+  public LeaderDuties addTo(LeaderDuties others) {
+    return new LeaderDuties() {
+      @Override
+      public void started(long term) {
+        others.started(term);
+      }
+
+      @Override
+      public void stopped() {
+        others.stopped();
+      }
+
+      @Override
+      public byte[] answer(String topic, byte[] payload) {
+        if (!topic.equals(TOPIC)) {
+          return others.answer(topic, payload);
+        }
+        UUID id = UUID.fromString(new String(payload, StandardCharsets.UTF_8));
+        Answer answer =
+            directory.map(notes -> look(notes.resolve(PREFIX + id))).orElse(Answer.NO_DIRECTORY);
+        return (answer + " " + metadata.serverId()).getBytes(StandardCharsets.UTF_8);
+      }
+    };
+  }
+
+  private Answer look(Path file) {
+    return CompletableFuture.supplyAsync(
+            () -> Files.exists(file) ? Answer.FOUND : Answer.MISSING, disk)
+        .completeOnTimeout(Answer.BUSY, LOOK_MILLIS, TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  @Override
+  public void close() {
+    disk.shutdown();
+  }
+}
