@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.services;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Parameterized;
+import org.junit.runners.Parameterized.Parameter;
+import org.junit.runners.Parameterized.Parameters;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+/**
+ * Starts a server with data directories that released jars have written: format 1 by commit
+ * 6b85c655, formats 2 and 3 by 59e6c84c. Each is the zeppelin.cluster.dir of a single real server
+ * with one note, its permissions and a credential, as a zip file in Base64. Never change them; add
+ * one for a new format.
+ */
+@RunWith(Parameterized.class)
+public class ReleasedDataTest {
+
+  /** The address of a server is part of its data. Its port is this one plus the format. */
+  private static final int PORT = 8_310;
+
+  @Rule public final TemporaryFolder home = new TemporaryFolder();
+
+  @Parameter public int format;
+
+  @Parameters(name = "format {0}")
+  public static List<Integer> formats() {
+    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
+  }
+
+  private void unpack(Predicate<String> wanted) throws IOException {
+    try (InputStream text = getClass().getResourceAsStream("/released/format-" + format + ".txt");
+        ZipInputStream zip = new ZipInputStream(Base64.getMimeDecoder().wrap(text))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (wanted.test(entry.getName())) {
+          Path file = home.getRoot().toPath().resolve("cluster").resolve(entry.getName());
+          Files.createDirectories(file.getParent());
+          Files.copy(zip, file);
+        }
+      }
+    }
+  }
+
+  private ClusterSettings settings() throws IOException {
+    ZeppelinConfiguration configuration = ZeppelinConfiguration.create();
+    ZeppelinConfiguration.reset();
+    configuration.setProperty("zeppelin.home", home.getRoot().toString());
+    configuration.setProperty("zeppelin.cluster.addr", "localhost:" + (PORT + format));
+    configuration.setProperty(
+        "zeppelin.cluster.service.port", String.valueOf(FreePorts.some(1).get(0)));
+    configuration.setProperty("zeppelin.cluster.election.timeout.min.ms", "50");
+    configuration.setProperty("zeppelin.cluster.election.timeout.max.ms", "100");
+    return ClusterSettings.read(configuration);
+  }
+
+  private void assertAllIsThere() throws Exception {
+    ClusterSettings settings = settings();
+    assertEquals("own storage", format >= Format.OWN_NOTES, settings.storage().own());
+    ClusterServices services = new ClusterServices(settings, "test");
+    try {
+      services.start(
+          problem -> {
+            throw problem;
+          });
+      Metadata metadata = services.metadata();
+      List<Entry> permissions = Blocking.await(metadata.list(Keys.PERMISSION_PREFIX));
+      assertEquals(1, permissions.size());
+      assertEquals(
+          List.of("ann", "anonymous"), permissions.get(0).getValue().getPermission().getReaders());
+      assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
+      assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
+      assertEquals(format, metadata.local().format().number());
+      if (settings.storage().own()) {
+        String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
+        OwnStorage storage = services.storage().orElseThrow();
+        assertEquals(Map.of(note, "/team/kept"), storage.list());
+        assertTrue(new String(storage.read(note), StandardCharsets.UTF_8).contains("%md kept"));
+      }
+    } finally {
+      services.close();
+    }
+  }
+
+  @Test
+  public void theSnapshotOpens() throws Exception {
+    unpack(name -> true);
+    assertAllIsThere();
+  }
+
+  /** As after a crash before the first snapshot. */
+  @Test
+  public void theLogOpens() throws Exception {
+    unpack(name -> !name.contains("/snapshot."));
+    assertAllIsThere();
+  }
+}
