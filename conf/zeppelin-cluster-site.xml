@@ -295,8 +295,9 @@
     <value>auto</value>
     <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
       zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
-      "auto": "own" if Zeppelin's only storage is a directory that no cluster shares yet, otherwise
-      "shared". Must have the same effect on all servers.</description>
+      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is a
+      directory that no cluster shares yet, otherwise "shared". Must have the same effect on all
+      servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
