@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.hooks.Startup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class ClusterModule implements Cluster {
    */
   public void start() {
     Monitoring.publishReadiness(services);
-    services.start();
+    services.start(Startup::refuse);
     keepOriginals();
   }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
@@ -16,6 +18,7 @@ import org.apache.zeppelin.clustering.rpc.RpcLimits;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.zeppelin.release.SiteSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /**
@@ -63,11 +66,13 @@ public final class ClusterSettings {
   private final int maxTunnels;
   private final NoteSettings notes;
   private final StorageSettings storage;
+  private final Optional<Path> sharedDirectory;
   private final LoginSettings logins;
   private final long cronWaitMillis;
   private final long drainWaitMillis;
   private final long valuesTimeoutMillis;
   private final ZeppelinConfiguration zeppelin;
+  private final Set<String> names;
 
   private ClusterSettings(
       SettingReader reader, ZeppelinConfiguration zeppelin, String home, int webPort) {
@@ -89,6 +94,8 @@ public final class ClusterSettings {
     this.adminRole = reader.text("zeppelin.cluster.admin.role", "admin");
     this.rpcLimits = ConnectionReader.limits(reader);
     this.storage = StorageReader.read(reader, Path.of(home), rpcLimits);
+    this.sharedDirectory =
+        storage.own() ? Optional.empty() : StorageChoice.firstDirectory(reader, Path.of(home));
     int format = StorageReader.format(storage.own());
     this.serverSettings = serverSettings(reader, format);
     this.metadata = MetadataReader.read(reader, address, bind, name, Path.of(home), format);
@@ -121,6 +128,7 @@ public final class ClusterSettings {
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
+    this.names = reader.names();
   }
 
   private static ServerSettings serverSettings(SettingReader reader, int format) {
@@ -169,6 +177,19 @@ public final class ClusterSettings {
    */
   public List<String> servers() {
     return address.servers();
+  }
+
+  /** A warning for each setting of the module that is set but has no effect. */
+  public List<String> warnings() {
+    Set<String> given = new TreeSet<>(SiteSettings.names(zeppelin));
+    given.addAll(System.getProperties().stringPropertyNames());
+    given.addAll(System.getenv().keySet());
+    return UnknownSettings.warnings(given, names);
+  }
+
+  /** The names of all settings that have an effect. */
+  Set<String> names() {
+    return names;
   }
 
   /** Id of this server. */
@@ -244,6 +265,11 @@ public final class ClusterSettings {
 
   public NoteSettings notes() {
     return notes;
+  }
+
+  /** The directory of notes that all servers must share; empty with any other kind of storage. */
+  public Optional<Path> sharedDirectory() {
+    return sharedDirectory;
   }
 
   /** Where the notes are stored. */

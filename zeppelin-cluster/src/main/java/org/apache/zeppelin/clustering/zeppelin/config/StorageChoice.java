@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.net.URISyntaxException;
+import java.net.URI;
+import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.ImportMarker;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
@@ -17,9 +23,13 @@ public final class StorageChoice {
 
   private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
   private static final String FILES = "org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
+  private static final String GITHUB = "org.apache.zeppelin.notebook.repo.GitHubNotebookRepo";
 
   /** An empty file in zeppelin.cluster.dir. */
   private static final String WAS_SHARED = "uses-shared-storage";
+
+  /** An empty file in zeppelin.cluster.dir: the server had own storage at its first start. */
+  private static final String BEGAN_OWN = "began-with-own-storage";
 
   private StorageChoice() {}
 
@@ -35,8 +45,7 @@ public final class StorageChoice {
       case "own":
         return true;
       case "auto":
-        // Other storages, such as S3 or two storages, are the choice of an administrator.
-        return imported.isPresent() || notebook.filter(n -> !isShared(cluster, n)).isPresent();
+        return imported.isPresent() || isOwnByDefault(cluster, notebook);
       case "shared":
         if (imported.isPresent()) {
           throw new InvalidSettingException(
@@ -53,6 +62,18 @@ public final class StorageChoice {
     }
   }
 
+  /** A cluster keeps the storage that it has. Only a new one gets own storage. */
+  private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook) {
+    OptionalInt format = MetadataServer.storedFormat(cluster);
+    if (format.orElse(0) >= Format.OWN_NOTES) {
+      return true;
+    }
+    // The first release had only shared storages, and left no file that says so.
+    boolean isNew = format.isEmpty() || Files.exists(cluster.resolve(BEGAN_OWN));
+    // Other storages, such as S3 or two storages, are the choice of an administrator.
+    return isNew && notebook.filter(n -> !isShared(cluster, n)).isPresent();
+  }
+
   /** True if this server or another one has used the directory as a shared storage. */
   private static boolean isShared(Path cluster, Path notebook) {
     return Files.exists(cluster.resolve(WAS_SHARED))
@@ -62,18 +83,23 @@ public final class StorageChoice {
   /**
    * Keeps the choice for later starts. Otherwise a shared directory that is not mounted would look
    * like that of a new cluster.
+   *
+   * @param first true at the first start of this server
    */
-  public static void record(StorageSettings storage) {
+  public static void record(StorageSettings storage, boolean first) {
     Path file = storage.directory().resolveSibling(WAS_SHARED);
     try {
       if (storage.own()) {
         Files.deleteIfExists(file);
+        if (first) {
+          Files.writeString(file.resolveSibling(BEGAN_OWN), "");
+        }
       } else if (!Files.exists(file)) {
         Files.createFile(file);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "Cannot write " + file + ": check its disk and permissions", e);
+          "Cannot write to " + file.getParent() + ": check its disk and permissions", e);
     }
   }
 
@@ -87,5 +113,25 @@ public final class StorageChoice {
     return files && !directory.contains(":")
         ? Optional.of(home.resolve(directory))
         : Optional.empty();
+  }
+
+  /**
+   * The directory from which Zeppelin reads notes, also if a remote repository or a second storage
+   * is behind it. Empty if the first storage is not a directory of this machine.
+   */
+  static Optional<Path> firstDirectory(SettingReader reader, Path home) {
+    String storage = reader.text("zeppelin.notebook.storage", GIT).split(",", -1)[0].trim();
+    if (!Set.of("", GIT, FILES, GITHUB).contains(storage)) {
+      return Optional.empty();
+    }
+    String directory = reader.text("zeppelin.notebook.dir", "notebook");
+    try {
+      // Zeppelin reads the value as a URI.
+      URI uri = new URI(directory);
+      boolean local = uri.getScheme() == null || uri.getScheme().equals("file");
+      return Optional.ofNullable(local ? uri.getPath() : null).map(home::resolve);
+    } catch (URISyntaxException e) {
+      return directory.contains(":") ? Optional.empty() : Optional.of(home.resolve(directory));
+    }
   }
 }

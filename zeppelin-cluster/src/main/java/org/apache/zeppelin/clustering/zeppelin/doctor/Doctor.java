@@ -87,6 +87,7 @@ public final class Doctor {
       if (check) {
         StartCheck.require(
             zeppelin, Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
+        settings.warnings().forEach(findings::note);
         directories(settings, compared);
         installation(settings);
       }
