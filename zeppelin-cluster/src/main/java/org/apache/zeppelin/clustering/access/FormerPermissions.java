@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.access;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,10 @@ public final class FormerPermissions {
       Pattern.compile("/(Flink|Miscellaneous|Python|R|Spark|Zeppelin)( |%20)Tutorial/[^/]*");
 
   private final Map<String, Permission> recorded;
+
+  /** Notes that were locked when the file was written, for example by a backup. */
+  private final Set<String> locked = new HashSet<>();
+
   private final boolean makePublic;
 
   /**
@@ -55,6 +60,9 @@ public final class FormerPermissions {
             recorded.put(noteId, permission);
           }
         });
+    for (Map<String, Permission> file : List.of(kept, loaded)) {
+      file.keySet().stream().filter(id -> LOCKED.equals(file.get(id))).forEach(locked::add);
+    }
     this.makePublic = makePublic;
   }
 
@@ -73,6 +81,17 @@ public final class FormerPermissions {
   /** Returns the entry of the file for a note. */
   public Optional<Permission> recorded(String noteId) {
     return Optional.ofNullable(recorded.get(noteId));
+  }
+
+  /**
+   * Returns the first permissions of a note in the cluster.
+   *
+   * @param others for a note that the file lacks
+   */
+  public Permission of(String noteId, Permission others) {
+    return locked.contains(noteId)
+        ? unlocked(noteId).orElse(LOCKED)
+        : recorded(noteId).orElse(others);
   }
 
   /** Returns the permissions that replace {@link #LOCKED}; empty if the note stays locked. */

@@ -147,7 +147,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     Map<String, String> paths = new HashMap<>(notes.getNotesInfo());
     if (adopted) {
       // As in Zeppelin, a file that an administrator adds to the storage is a public note.
-      permissionImport.run(paths.keySet(), id -> former().recorded(id).orElse(Permission.PUBLIC));
+      permissionImport.run(paths.keySet(), id -> former().of(id, Permission.PUBLIC));
     } else if (ownStorage) {
       // The notes in the tree can be those of other servers.
       commit(paths);
@@ -171,7 +171,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     FormerPermissions file = former();
     // Without logins, everybody can open all notes anyway.
     Permission others = hasLogins ? file.ofOthers(paths) : Permission.PUBLIC;
-    permissionImport.run(paths.keySet(), noteId -> file.recorded(noteId).orElse(others));
+    permissionImport.run(paths.keySet(), noteId -> file.of(noteId, others));
     return permissionImport.unlock(paths.keySet(), file);
   }
 

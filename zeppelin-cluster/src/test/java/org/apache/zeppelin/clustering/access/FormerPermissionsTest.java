@@ -31,6 +31,16 @@ public class FormerPermissionsTest {
   }
 
   @Test
+  public void aNoteThatIsLockedInABackupStaysLockedBesideOthers() {
+    Map<String, Permission> backup = Map.of("a", LOCKED, "b", ANNS);
+    FormerPermissions file = new FormerPermissions(backup, Map.of(), false);
+    assertEquals(LOCKED, file.of("a", file.ofOthers(NOTES)));
+    assertEquals(ANNS, file.of("b", file.ofOthers(NOTES)));
+    assertEquals(PUBLIC, file.of("e", file.ofOthers(NOTES)));
+    assertEquals(PUBLIC, new FormerPermissions(backup, Map.of(), true).of("a", LOCKED));
+  }
+
+  @Test
   public void theExamplesOfANewInstallationArePublic() {
     FormerPermissions none = new FormerPermissions(Map.of(), Map.of(), false);
     assertEquals(PUBLIC, none.ofOthers(Map.of("e", EXAMPLE)));
