@@ -31,7 +31,8 @@ public class BackupIT {
   private static final String HISTORY = "LIST_REVISION_HISTORY";
   private static final String OWN = "zeppelin.cluster.notes.storage=auto";
   private static final List<String> NAMES =
-      List.of("C++ basics", "Top 5% users", "Übersicht", "a#b? c: [d]", "é".repeat(110), "lost");
+      List.of(
+          "C++ basics", "Top 5% users", "Übersicht", "a#b", "b? c: [d]", "é".repeat(110), "lost");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -64,6 +65,7 @@ public class BackupIT {
       cluster.script("kill", "1");
       Map<Path, String> before = files(data);
       assertTrue(run(first, 0, "export", data.toString(), export.toString()).contains("all data"));
+      assertTrue(run(first, 2, "export", data.toString(), export.toString()).contains("not empty"));
       assertEquals(before, files(data));
 
       loseLastSegment(cluster, data);
@@ -83,6 +85,13 @@ public class BackupIT {
     restore(third, export, "notebook");
     try (RealCluster plain = RealCluster.up(third, 1, "--plain", "--set", KEY)) {
       assertEquals(paths.keySet(), paths(plain).keySet());
+      String hash = ids.get("a#b");
+      assertEquals(content.get(hash), texts(plain.get(1, "/notebook/" + hash)));
+      if (paths(plain).get(hash).contains("%23")) {
+        // Zeppelin 0.10 lists such a file under another name, and finds no history for that one.
+        ids.remove("a#b");
+        content.keySet().removeIf(key -> key.startsWith(hash));
+      }
       assertEquals(content, content(plain));
     }
   }

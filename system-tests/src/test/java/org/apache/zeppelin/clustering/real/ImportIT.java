@@ -33,7 +33,7 @@ public class ImportIT {
         RealCluster.up(dir, 1, "--set", "zeppelin.cluster.notes.storage=auto")) {
       cluster.await(
           "the remedy in the log",
-          () -> cluster.log(1).contains("or delete " + marker),
+          () -> cluster.log(1).contains("or rename " + marker),
           logged -> logged);
       cluster.awaitReadiness(1, NOT_READY, "The storage of notes is not ready");
       assertEquals("[]", cluster.get(1, "/notebook").toString());

@@ -25,7 +25,7 @@ final class ExportCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "CLUSTER_DIR", description = "zeppelin.cluster.dir")
   private Path directory;
 
-  @Parameters(index = "1", paramLabel = "TARGET", description = "directory for the backup")
+  @Parameters(index = "1", paramLabel = "TARGET", description = "new or empty directory")
   private Path target;
 
   @Option(

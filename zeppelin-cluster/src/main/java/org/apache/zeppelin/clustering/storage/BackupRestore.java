@@ -131,7 +131,14 @@ public final class BackupRestore {
   /** Only moves the former data aside, for the servers that get the backup from another one. */
   public void empty() throws IOException {
     requireSeparate();
-    moveAside(BackupConf.FILES, List.of());
+    // Servers can share the directory of notes, to which another one has just restored.
+    Path notebook = places.notebook();
+    boolean restored =
+        Files.exists(notebook.resolve(NoteFiles.PATHS)) && !new ImportMarker(notebook).exists();
+    if (restored) {
+      out.accept(notebook + " has a restored backup, and stays as it is");
+    }
+    moveAside(BackupConf.FILES, restored ? entries(real(notebook)) : List.of());
   }
 
   private List<Path> directories() {

@@ -48,6 +48,11 @@ public final class DiskExport implements NoteSource {
     return StoredText.read(store, noteId, Pointers.target(newest)).bytes();
   }
 
+  @Override
+  public boolean isStopped() {
+    return true;
+  }
+
   /** There is no other disk. */
   @Override
   public boolean isLost(IOException failure) {

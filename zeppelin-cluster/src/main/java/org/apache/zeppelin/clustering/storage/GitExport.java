@@ -42,6 +42,7 @@ import org.eclipse.jgit.util.FS;
  */
 final class GitExport {
 
+  private static final String CONFIG = "[core]\nrepositoryformatversion = 0\nbare = false\n";
   private static final String BRANCH = "refs/heads/master";
 
   /** The history before the cluster lost a revision. While it exists, no object is deleted. */
@@ -107,10 +108,21 @@ final class GitExport {
     for (String folder : List.of("", "objects", "refs", "refs/heads")) {
       disk.createDirectory(git.resolve(folder));
     }
-    disk.replace(
-        git.resolve("config"),
-        "[core]\nrepositoryformatversion = 0\nbare = false\n".getBytes(UTF_8));
+    disk.replace(git.resolve("config"), CONFIG.getBytes(UTF_8));
     write(Constants.HEAD, "ref: " + BRANCH + "\n");
+  }
+
+  /**
+   * Returns whether another program has created the repository or committed to it. Git and Zeppelin
+   * log their commits, and this class does not.
+   */
+  static boolean isForeign(Path notebook) throws IOException {
+    Path git = notebook.resolve(Constants.DOT_GIT);
+    Path config = git.resolve("config");
+    return Files.isRegularFile(git)
+        || Files.exists(git.resolve(Constants.LOGS))
+        || (Files.exists(config)
+            && !Arrays.equals(Files.readAllBytes(config), CONFIG.getBytes(UTF_8)));
   }
 
   /**

@@ -114,7 +114,8 @@ final class NoteBackup {
         attempt(view, attempt == ATTEMPTS);
       }
       if (!new ImportOrder(store(view)).isComplete()) {
-        problems.add("the import of the notes has not ended, so it has only the imported ones");
+        (source.isStopped() ? lacks : problems)
+            .add("the import of the notes has not ended, so it has only the imported ones");
       }
       if (!problems.isEmpty()) {
         throw new IOException(
@@ -276,6 +277,13 @@ final class NoteBackup {
     }
 
     private void writeHistory(MetadataView view, Map<String, String> paths) throws IOException {
+      if (GitExport.isForeign(directory.resolve(NOTES))) {
+        lacks.add(
+            "Revisions: another program uses the Git repository in "
+                + directory.resolve(NOTES)
+                + ". Use another directory to get them");
+        return;
+      }
       GitExport git = new GitExport(directory.resolve(NOTES), freeMinBytes);
       int lacked = lacks.size();
       int failed = problems.size();

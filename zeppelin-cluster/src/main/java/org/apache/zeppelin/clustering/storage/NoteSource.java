@@ -26,4 +26,9 @@ interface NoteSource {
 
   /** The directory with this server's plain copy. */
   Optional<Path> plainCopy();
+
+  /** Returns true if a later attempt cannot give more. */
+  default boolean isStopped() {
+    return false;
+  }
 }

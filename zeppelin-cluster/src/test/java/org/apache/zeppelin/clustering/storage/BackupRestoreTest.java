@@ -289,6 +289,32 @@ public class BackupRestoreTest {
   }
 
   @Test
+  public void emptyingAServerKeepsARestoreInASharedDirectoryUntilItsImport() throws IOException {
+    disk.save("A", "/plan", note("new"));
+    export();
+    restore().restore(backup, CLEAR);
+    restore().empty();
+    assertEquals(Map.of("/plan", "new"), imported(home.resolve("notebook")));
+    new ImportMarker(home.resolve("notebook")).mark("store");
+    restore().empty();
+    assertEquals(Map.of(), imported(home.resolve("notebook")));
+  }
+
+  @Test
+  public void aBackupKeepsTheCommitsOfOthers() throws Exception {
+    disk.save("A", "/plan", note("one"));
+    disk.checkpoint("A", "first", 1_000);
+    export();
+    try (Git git = Git.open(backup.resolve("notebook").toFile())) {
+      RevCommit own = git.commit().setAllowEmpty(true).setMessage("own").call();
+      disk.save("A", "/plan", note("two"));
+      assertTrue(export().get(0).startsWith("Revisions: "));
+      assertEquals(own, git.log().call().iterator().next());
+    }
+    assertEquals(Map.of("/plan", "two"), imported(backup.resolve("notebook")));
+  }
+
+  @Test
   public void eachMissingOrChangedFileOfABackupIsFound() throws IOException {
     disk.save("A", "/plan", note("one"));
     disk.checkpoint("A", "first", 1_000);

@@ -15,6 +15,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** Tests when scheduled backups are written, and into which directory. */
 public class BackupScheduleTest {
 
   private static final long HOUR = Duration.ofHours(1).toMillis();

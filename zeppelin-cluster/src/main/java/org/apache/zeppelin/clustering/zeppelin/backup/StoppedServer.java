@@ -109,6 +109,11 @@ public final class StoppedServer {
     if (existing.toRealPath().startsWith(directory.toRealPath())) {
       throw new IOException(target + " is in " + directory + ". Name a directory outside of it");
     }
+    String[] present = target.toFile().list((folder, name) -> !name.equals("lost+found"));
+    if (present != null && present.length > 0) {
+      // This disk can be older than a backup there.
+      throw new IOException(target + " is not empty. Name a new or empty directory");
+    }
     if (metadata.view().get(Keys.NOTE_STORE).isEmpty()) {
       list("This directory has no notes. With a shared storage, copy that.", metadata.lacks());
       return INCOMPLETE;
