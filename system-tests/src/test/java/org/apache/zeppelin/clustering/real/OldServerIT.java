@@ -58,9 +58,9 @@ public class OldServerIT {
     cluster.script("kill", "2");
     Path conf = dir.resolve("n2/conf");
     copies = dir.resolve("n2/raft/before-cluster");
-    if (Files.exists(copies)) {
-      Files.move(copies, dir.resolve("of-the-first-start"));
-    }
+    Files.move(copies, dir.resolve("of-the-first-start"));
+    // Without it, the server would count as a member of a former release.
+    Files.createDirectory(copies);
     oldFiles = oldFiles(Files.readString(conf.resolve("interpreter.json")));
     for (Map.Entry<String, String> file : oldFiles.entrySet()) {
       Files.writeString(conf.resolve(file.getKey()), file.getValue());

@@ -33,6 +33,7 @@ public final class InstallReport {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(InstallReport.class);
   private static final String NAME = "report.txt";
+  private static final String WAS_MEMBER = ".was-member";
   private static final int SHOWN_LINES = 50;
   private static final int LINE_CHARS = 1_000;
 
@@ -75,6 +76,16 @@ public final class InstallReport {
   }
 
   /**
+   * Call this at the start of a server that has metadata, before its files are kept. If a former
+   * release has made it a member, the cluster has its values already, and no conflict is reported.
+   */
+  public void startsAsMember() throws IOException {
+    if (!Files.exists(file().getParent())) {
+      files.write(WAS_MEMBER, new byte[0]);
+    }
+  }
+
+  /**
    * Adds the conflicts of the first comparison of one of Zeppelin's files with the cluster. At
    * later starts, a difference only means that the file is out of date.
    *
@@ -83,7 +94,7 @@ public final class InstallReport {
    */
   public synchronized void conflicts(String name, Collection<String> subjects) throws IOException {
     String compared = ".compared-" + name;
-    if (Files.exists(files.file(compared))) {
+    if (Files.exists(files.file(compared)) || Files.exists(files.file(WAS_MEMBER))) {
       return;
     }
     add(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.hooks.Startup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
+import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -78,13 +78,16 @@ public final class ClusterModule implements Cluster {
    */
   public void start() {
     Monitoring.publishReadiness(services);
-    services.start(Startup::refuse);
-    keepOriginals();
+    boolean first = services.start(Startup::refuse);
+    keepOriginals(first);
   }
 
-  private void keepOriginals() {
+  private void keepOriginals(boolean first) {
     ZeppelinConfiguration configuration = services.settings().zeppelin();
     try {
+      if (!first) {
+        services.report().startsAsMember();
+      }
       services
           .originals()
           .keep(

@@ -41,6 +41,22 @@ public class InstallReportTest {
   }
 
   @Test
+  public void aMemberOfAFormerReleaseHasNoConflicts() throws IOException {
+    new InstallReport(files()).startsAsMember();
+    files().keep(List.of());
+    new InstallReport(files()).conflicts("settings", List.of("Interpreter md"));
+    assertEquals(List.of(), new InstallReport(files()).lines());
+  }
+
+  @Test
+  public void aRestartBeforeTheFirstComparisonHidesNoConflict() throws IOException {
+    files().keep(List.of());
+    new InstallReport(files()).startsAsMember();
+    new InstallReport(files()).conflicts("settings", List.of("Interpreter md"));
+    assertEquals(1, new InstallReport(files()).lines().size());
+  }
+
+  @Test
   public void eachSentenceIsOneLineAndIsListedOnce() throws IOException {
     new InstallReport(files()).add(List.of("odd\nname"));
     new InstallReport(files()).add(List.of("odd\nname", "other"));

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.services;
 
-import org.apache.zeppelin.clustering.hooks.StartRefusedException;
-import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
@@ -21,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
+import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
@@ -37,6 +36,7 @@ import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
@@ -162,9 +162,10 @@ public final class ClusterServices {
    * this server is a member of the cluster.
    *
    * @param refuse ends the server if a problem is found after this method has returned
+   * @return true if this server had no metadata
    * @throws RuntimeException with a message that says what to change
    */
-  public void start(Consumer<RuntimeException> refuse) {
+  public boolean start(Consumer<RuntimeException> refuse) {
     LOGGER.info(
         "Server starts server={} servers={} version={}",
         settings.self(),
@@ -195,6 +196,7 @@ public final class ClusterServices {
     storage.ifPresent(OwnStorage::start);
     // In the background: a server without a majority must start, and tell its users so.
     DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
+    return first;
   }
 
   private void checkDirectory(Consumer<RuntimeException> refuse) {

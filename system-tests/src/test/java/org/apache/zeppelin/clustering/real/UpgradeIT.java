@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Upgrades three servers from each released commit, with unchanged settings. */
+public class UpgradeIT {
+
+  private static final int SERVERS = 3;
+  private static final String FRAME = "zeppelin.cluster.rpc.frame.max.bytes";
+  private static final String SCHEDULE = "0/10 * * * * ?";
+  private static final List<String> ANN = List.of("ann");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private volatile RealCluster ann;
+  private RealCluster bob;
+  private String secret;
+  private String scheduled;
+
+  /** The server that the working user's load balancer selects. */
+  private volatile int entrance = 2;
+
+  private volatile boolean working = true;
+  private final List<String> accepted = new CopyOnWriteArrayList<>();
+
+  /** Servers of this commit reject some entries of later ones, so all of them stop. */
+  @Test
+  public void fromTheReleaseWithASharedDirectory() throws Exception {
+    Path notes = folder.newFolder("notes").toPath();
+    try (RealCluster cluster = up("6b85c655", "zeppelin.notebook.dir=" + notes)) {
+      Map<String, Object> before = state(1);
+      JsonArray revisions = revisions(1);
+      for (int server = 1; server <= SERVERS; server++) {
+        cluster.script(server == 1 ? "stop" : "kill", String.valueOf(server));
+      }
+      for (int server = 1; server <= SERVERS; server++) {
+        startUpgraded(cluster, server);
+      }
+      logIn(cluster);
+      awaitServers();
+      assertKept(before, revisions);
+      assertEquals("new", ann.run(1, "%sample echo new").success());
+      ann.note(2, "late", "%md after the upgrade");
+      assertTrue("the directory is still in use", contains(notes, "after the upgrade"));
+      awaitScheduledRun();
+    }
+  }
+
+  @Test
+  public void rollingFromTheReleaseWithOwnStorage() throws Exception {
+    try (RealCluster cluster = up("59e6c84c")) {
+      Map<String, Object> before = state(1);
+      JsonArray revisions = revisions(1);
+      String busy = ann.note(1, "busy");
+      FutureTask<Void> user = new FutureTask<>(() -> work(busy));
+      DaemonThreads.start("user", user);
+      try {
+        for (int server = 1; server <= SERVERS; server++) {
+          entrance = server % SERVERS + 1;
+          cluster.script("stop", String.valueOf(server));
+          awaitWork();
+          startUpgraded(cluster, server);
+          ann.awaitOnline(SERVERS);
+          awaitWork();
+          assertEquals("new", ann.run(server, "%sample echo new").success());
+          assertKept(before, revisions);
+        }
+      } finally {
+        working = false;
+      }
+      user.get();
+      for (int server = 1; server <= SERVERS; server++) {
+        List<String> found = texts(ann.get(server, "/notebook/" + busy));
+        found.retainAll(accepted);
+        assertEquals(accepted, found);
+      }
+      assertFalse("not in use", contains(dir().resolve("n1/notebook"), accepted.get(0)));
+      String health = ann.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
+      assertFalse(health, health.contains("did not take over") || health.contains("locked"));
+      awaitScheduledRun();
+    }
+  }
+
+  private Path dir() {
+    return folder.getRoot().toPath().resolve("cluster");
+  }
+
+  private RealCluster up(String commit, String... settings) throws Exception {
+    RealCluster cluster = RealCluster.up(dir(), SERVERS, options(commit, settings));
+    boolean filled = false;
+    try {
+      logIn(cluster);
+      awaitServers();
+      fill();
+      filled = true;
+      return cluster;
+    } finally {
+      if (!filled) {
+        cluster.close();
+      }
+    }
+  }
+
+  private void startUpgraded(RealCluster cluster, int server) throws Exception {
+    // Without a jar of its own, a server gets that of this build.
+    Files.delete(dir().resolve("module/" + server + "/zeppelin-cluster.jar"));
+    cluster.script("start", String.valueOf(server));
+    assertTrue(cluster.log(server).contains(FRAME + " has no effect any more"));
+  }
+
+  private void assertKept(Map<String, Object> before, JsonArray revisions) throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      assertEquals("server " + server, before, state(server));
+      assertEquals("server " + server, revisions, revisions(server));
+    }
+  }
+
+  private void awaitScheduledRun() throws Exception {
+    String run = lastScheduledRun();
+    ann.await("a scheduled run", this::lastScheduledRun, last -> !last.equals(run));
+  }
+
+  private static boolean contains(Path notes, String text) throws IOException {
+    try (Stream<Path> files = Files.list(notes)) {
+      for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
+        if (Files.readString(file).contains(text)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static String releasedJar(String commit) throws Exception {
+    Path script = Path.of(System.getProperty("cluster.script")).resolveSibling("released-jar.sh");
+    Process build =
+        new ProcessBuilder(script.toString(), commit)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String jar = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals("exit status of " + script, 0, build.waitFor());
+    return jar.trim();
+  }
+
+  private String[] options(String commit, String... settings) throws Exception {
+    Path shiro = folder.newFile("shiro.ini").toPath();
+    Logins.writeShared(shiro);
+    List<String> options = new ArrayList<>(List.of("--shiro", shiro.toString()));
+    String jar = releasedJar(commit);
+    for (int server = 1; server <= SERVERS; server++) {
+      options.addAll(List.of("--module", server + ":" + jar));
+    }
+    List<String> all = new ArrayList<>(List.of(settings));
+    all.add("zeppelin.cluster.notes.storage=auto");
+    all.add("zeppelin.notebook.cron.enable=true");
+    all.add("zeppelin.cluster.placement.policy=local-first");
+    all.add(FRAME + "=33554432");
+    all.forEach(setting -> options.addAll(List.of("--set", setting)));
+    return options.toArray(new String[0]);
+  }
+
+  private void logIn(RealCluster cluster) throws Exception {
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+  }
+
+  /** The first release has no readiness check, which {@link RealCluster#awaitOnline} needs. */
+  private void awaitServers() throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      ann.await(
+          "all servers online at server " + server,
+          () -> ann.servers(asked),
+          all ->
+              all.stream().filter(s -> s.get("state").getAsString().equals("ONLINE")).count()
+                  == SERVERS);
+    }
+  }
+
+  private void fill() throws Exception {
+    secret = ann.await("the first note", () -> ann.note(1, "team/secret"), id -> true);
+    String paragraph = ann.paragraph(2, secret, "%md first");
+    try (Browser browser = Browser.open(ann, 1, secret)) {
+      ask(browser, "CHECKPOINT_NOTE", "LIST_REVISION_HISTORY", "commitMessage", "first");
+    }
+    ann.put(3, "/notebook/" + secret + "/paragraph/" + paragraph, Map.of("text", "%md second"));
+    ann.put(
+        1,
+        "/notebook/" + secret + "/permissions",
+        Map.of("owners", ANN, "writers", ANN, "runners", ANN, "readers", ANN));
+    ann.put(1, "/credential", Map.of("entity", "db", "username", "ann", "password", "autumn"));
+    ann.changeSetting(1, "md", setting -> RealCluster.setProperty(setting, "tuned", "yes"));
+    scheduled = ann.note(1, "scheduled", "%sample echo due");
+    ann.post(1, "/notebook/cron/" + scheduled, Map.of("cron", SCHEDULE, "releaseResource", false));
+  }
+
+  /** What {@link #fill} has stored, without the revisions, as the server shows it. */
+  private Map<String, Object> state(int server) throws Exception {
+    Map<String, Object> state = new TreeMap<>();
+    String note = "/notebook/" + secret;
+    state.put("texts", texts(ann.get(server, note)));
+    state.put("permissions", ann.get(server, note + "/permissions"));
+    assertEquals(403, bob.call(server, "GET", note, null).statusCode());
+    state.put("credentials", ann.get(server, "/credential"));
+    assertTrue(state.get("credentials").toString().contains("autumn"));
+    state.put("setting", ann.setting(server, "md").getAsJsonObject("properties").get("tuned"));
+    assertTrue(state.get("setting").toString().contains("yes"));
+    state.put("schedule", ann.get(server, "/notebook/cron/" + scheduled));
+    assertTrue(state.get("schedule").toString().contains(SCHEDULE));
+    return state;
+  }
+
+  private JsonArray revisions(int server) throws Exception {
+    try (Browser browser = Browser.open(ann, server, secret)) {
+      JsonArray revisions =
+          ask(browser, "LIST_REVISION_HISTORY", "LIST_REVISION_HISTORY", "noteId", secret)
+              .getAsJsonArray("revisionList");
+      String id = revisions.get(0).getAsJsonObject().get("id").getAsString();
+      JsonElement old =
+          ask(browser, "NOTE_REVISION", "NOTE_REVISION", "revisionId", id).get("note");
+      assertEquals(List.of("%md first"), texts(old));
+      return revisions;
+    }
+  }
+
+  private JsonObject ask(Browser browser, String op, String answer, String key, String value)
+      throws Exception {
+    JsonObject request = new JsonObject();
+    request.addProperty("noteId", secret);
+    request.addProperty(key, value);
+    browser.say(op, request);
+    return ann.await(answer, () -> browser.heard(answer), all -> !all.isEmpty()).get(0);
+  }
+
+  private static List<String> texts(JsonElement note) {
+    List<String> texts = new ArrayList<>();
+    for (JsonElement paragraph : note.getAsJsonObject().getAsJsonArray("paragraphs")) {
+      JsonElement text = paragraph.getAsJsonObject().get("text");
+      if (text != null) {
+        texts.add(text.getAsString());
+      }
+    }
+    return texts;
+  }
+
+  private String lastScheduledRun() throws IOException, InterruptedException {
+    String paragraph = ann.paragraphIds(1, scheduled).get(0);
+    return String.valueOf(ann.paragraphOf(1, scheduled, paragraph).get("dateFinished"));
+  }
+
+  /** Adds paragraphs. A request may fail while a server stops, but an accepted one must be kept. */
+  private Void work(String note) throws Exception {
+    AtomicInteger number = new AtomicInteger();
+    // The pauses of await leave processor time to the servers.
+    while (working) {
+      int until = accepted.size() + 20;
+      ann.await(
+          "accepted paragraphs",
+          () -> {
+            String text = "%md edit " + number.incrementAndGet() + ".";
+            String path = "/notebook/" + note + "/paragraph";
+            if (ann.call(entrance, "POST", path, Map.of("text", text)).statusCode() == 200) {
+              accepted.add(text);
+            }
+            return accepted.size();
+          },
+          count -> count >= until || !working);
+    }
+    return null;
+  }
+
+  private void awaitWork() throws Exception {
+    int before = accepted.size();
+    ann.await("the user can work", accepted::size, count -> count > before + 1);
+  }
+}
