@@ -39,6 +39,7 @@ public final class SharedDirectoryCheck implements AutoCloseable {
   private static final int ATTEMPTS = 5;
 
   private static final long PAUSE_MILLIS = 500;
+  private static final long UNWRITABLE_PAUSE_MILLIS = 3_000;
   private static final long LOOK_MILLIS = 1_000;
 
   /** The first word of the leader's answer. The second one is its id. */
@@ -79,12 +80,14 @@ public final class SharedDirectoryCheck implements AutoCloseable {
       try {
         reply = ask(directory.get()).split(" ", 2);
       } catch (IOException e) {
-        return Optional.of(
-            "Cannot write to the directory of the notes, "
-                + directory.get()
-                + ": "
-                + e
-                + ". Mount it, and let Zeppelin's user write to it.");
+        // A full disk or a missing mount can be repaired while this server waits.
+        LOGGER.warn(
+            "Cannot write to the directory of the notes directory={} reason={}. This server serves"
+                + " no user before it can. Mount it, and let Zeppelin's user write to it",
+            directory.get(),
+            e.toString());
+        TimeUnit.MILLISECONDS.sleep(UNWRITABLE_PAUSE_MILLIS);
+        continue;
       } catch (MetadataException e) {
         // Former releases name the topic that they do not support.
         if (String.valueOf(e.getMessage()).contains("'" + TOPIC + "'")) {
@@ -106,7 +109,8 @@ public final class SharedDirectoryCheck implements AutoCloseable {
         return Optional.of(notShared(leader));
       }
       // Random, or two starting servers could pass the leadership to each other for ever.
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
+      TimeUnit.MILLISECONDS.sleep(
+          PAUSE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
     }
     return Optional.empty();
   }
@@ -165,10 +169,19 @@ public final class SharedDirectoryCheck implements AutoCloseable {
   }
 
   private Answer look(Path file) {
-    return CompletableFuture.supplyAsync(
-            () -> Files.exists(file) ? Answer.FOUND : Answer.MISSING, disk)
+    return CompletableFuture.supplyAsync(() -> lookNow(file), disk)
         .completeOnTimeout(Answer.BUSY, LOOK_MILLIS, TimeUnit.MILLISECONDS)
         .join();
+  }
+
+  /** A leader that cannot read its own directory must not end the servers that can. */
+  private static Answer lookNow(Path file) {
+    if (Files.exists(file)) {
+      return Answer.FOUND;
+    }
+    return Files.isDirectory(file.getParent()) && Files.notExists(file)
+        ? Answer.MISSING
+        : Answer.BUSY;
   }
 
   @Override
