@@ -83,6 +83,7 @@ public final class DelayedSaves implements AutoCloseable {
     return unsaved.containsKey(noteId);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed save is reported and repeated.
   void tick() {
     for (Map.Entry<String, Unsaved> entry : all().entrySet()) {
       Unsaved note = entry.getValue();

@@ -141,9 +141,9 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   /**
-   * The agent is not in a process, so its {@code Job.isTerminated} can be true for a job that is starting.
-   * It then answers without a result. A job starts once, so the second answer is final. For a job
-   * that was cancelled in the queue, it equals the first.
+   * The agent is not in a process, so its {@code Job.isTerminated} can be true for a job that is
+   * starting. It then answers without a result. A job starts once, so the second answer is final.
+   * For a job that was cancelled in the queue, it equals the first.
    */
   @Override
   public RemoteInterpreterResult finalAnswer(

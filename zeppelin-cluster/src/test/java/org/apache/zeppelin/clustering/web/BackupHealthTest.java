@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.Test;
 
+/** Tests what the page says about scheduled backups. */
 public class BackupHealthTest {
 
   private static String level(int hours, String failure) {

@@ -50,7 +50,7 @@ final class MembershipMonitor {
     if (startup == StartupDecision.REMOVED) {
       throw new MetadataException(
           removed(StartupDecision.leader(told).get())
-              + ". To add it again, delete "
+              + ". To add it again, move aside "
               + settings.storageDir()
               + ", start the server and add it as a new one");
     }

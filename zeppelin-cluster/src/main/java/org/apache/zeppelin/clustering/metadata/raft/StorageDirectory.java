@@ -117,7 +117,7 @@ final class StorageDirectory {
               "The metadata of this server is gone from "
                   + group
                   + ": restore it from a backup. Or, while a majority of the other servers runs and"
-                  + " the old metadata is lost for good, delete "
+                  + " the old metadata is lost for good, move aside "
                   + home
                   + " to start without metadata.");
         }

@@ -20,6 +20,8 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.SnapshotFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the metadata of a stopped server without changing a file: the newest intact snapshot and
@@ -28,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.state.SnapshotFile;
  */
 public final class StoredMetadata {
 
+  private static final Logger LOG = LoggerFactory.getLogger(StoredMetadata.class);
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
 
   /** More than any setting allows. */
@@ -100,7 +103,7 @@ public final class StoredMetadata {
         break;
       } catch (IOException e) {
         // An older snapshot and the log can have the same changes.
-        continue;
+        LOG.debug("Snapshot not read file={}", name.group(), e);
       }
     }
     return snapshots.isEmpty() ? 0 : snapshots.firstKey();

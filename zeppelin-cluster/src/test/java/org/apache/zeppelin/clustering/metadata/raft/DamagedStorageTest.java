@@ -158,7 +158,7 @@ public class DamagedStorageTest extends StorageServers {
     commit(cluster.start(id), put("note/a", "x"));
     cluster.stop(id);
     deleteAll(cluster.home(id).resolve("raft"));
-    assertDoesNotStart(cluster, cluster.home(id).toString(), "gone", "delete");
+    assertDoesNotStart(cluster, cluster.home(id).toString(), "gone", "move aside");
     deleteAll(cluster.home(id));
     assertTrue("start after the repair", cluster.start(id).list("").get(60, SECONDS).isEmpty());
     cluster.close();

@@ -261,7 +261,7 @@ public class MembersTest {
       cluster.stop(removed);
       MetadataException told = assertThrows(MetadataException.class, () -> cluster.start(removed));
       assertTrue(told.getMessage(), told.getMessage().contains(removed + " is no member"));
-      assertTrue(told.getMessage(), told.getMessage().contains("delete"));
+      assertTrue(told.getMessage(), told.getMessage().contains("move aside"));
 
       // If no server answers at its start, it detects its removal later and gets no vote meanwhile.
       rest.forEach(cluster::stop);

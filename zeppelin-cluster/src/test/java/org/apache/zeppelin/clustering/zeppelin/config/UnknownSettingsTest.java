@@ -15,6 +15,7 @@ import java.util.Set;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Test;
 
+/** Tests the warnings for misspelled and former settings. */
 public class UnknownSettingsTest {
 
   private static final String FRAME = "zeppelin.cluster.rpc.frame.max.bytes";
