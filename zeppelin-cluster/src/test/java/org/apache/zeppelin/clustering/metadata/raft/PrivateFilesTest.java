@@ -36,10 +36,12 @@ public class PrivateFilesTest extends StorageServers {
 
   @Test
   public void onlyTheOwnerCanReadTheFilesOfANewServer() throws Exception {
-    // Without a majority there is no election, in which Ratis replaces a file.
-    try (TestCluster cluster = cluster(2, THRESHOLD)) {
-      String id = cluster.ids().get(0);
+    // A server that waits to be added takes part in no election, in which Ratis replaces a file.
+    try (TestCluster cluster = cluster(1, THRESHOLD).startAll()) {
+      commit(cluster.leader(), put("note/a", "x"));
+      String id = cluster.prepare();
       cluster.start(id);
+      assertEquals(1, files(cluster.home(id), "raft-meta"::equals).size());
       assertEquals(List.of(), openToOthers(cluster.home(id)));
     }
   }

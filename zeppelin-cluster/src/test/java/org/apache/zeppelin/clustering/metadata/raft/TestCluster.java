@@ -125,8 +125,17 @@ final class TestCluster implements AutoCloseable {
 
   RaftMetadata start(String id) {
     MetadataServer server = create(id);
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     try {
-      server.start(duties.get(id), message -> messages.put(id, message));
+      server.start(
+          duties.get(id),
+          message -> {
+            messages.put(id, message);
+            // The server itself would wait for ever. It repeats its message each minute.
+            if (System.nanoTime() - end > 0) {
+              throw new IllegalStateException(message);
+            }
+          });
     } catch (RuntimeException e) {
       server.close();
       throw e;
