@@ -75,11 +75,17 @@ error_prone() {
     options+=("-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED")
   done
   out=$(mktemp -d)
-  # The Javadoc of a constructor may consist of its parameters (MissingSummary).
-  "${bin}javac" "${quick[@]/#/-J}" "${options[@]}" --release 11 -encoding UTF-8 -Werror \
+  # The Javadoc of a constructor may consist of its parameters (MissingSummary), and the module has
+  # no static state (ThreadLocalUsage).
+  "${bin}javac" "${quick[@]/#/-J}" "${options[@]}" --release 11 -encoding UTF-8 \
     -Xlint:-classfile -proc:none -implicit:none -d "$out" -cp "${class_path%:}" \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-    -processorpath "$(<"$tools")" '-Xplugin:ErrorProne -Xep:MissingSummary:OFF' "$@" || status=$?
+    -processorpath "$(<"$tools")" \
+    '-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ThreadLocalUsage:OFF' "$@" \
+    >"$out/findings" 2>&1 || status=$?
+  # With -Werror, the compiler would stop after the first class that has a warning.
+  ! grep -q ': warning: ' "$out/findings" || status=1
+  cat -- "$out/findings"
   rm -rf -- "$out"
   return "$status"
 }

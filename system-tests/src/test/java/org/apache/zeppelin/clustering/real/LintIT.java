@@ -44,7 +44,7 @@ public class LintIT {
     write("module/src/test/java/NewTest.java", HEADER + "import java.util.*;\nclass NewTest {}\n");
     write(
         "module/src/main/java/New.java",
-        HEADER + "package some;\nclass New { void f(String s) { s.trim(); } }\n");
+        HEADER + "package some;\nclass New { private int unused; }\n");
 
     int status = run(ROOT.resolve("dev/lint.sh").toString());
     assertEquals(said, 1, status);
@@ -53,7 +53,7 @@ public class LintIT {
             "Checkstyle FAILED, files: 2",
             "[AvoidStarImport]",
             "Error Prone FAILED, files: 1",
-            "[ReturnValueIgnored]",
+            "warning: [UnusedVariable]",
             "shellcheck FAILED, files: 1",
             "SC2086")) {
       assertTrue(expected + " is missing in " + said, said.contains(expected));
