@@ -44,7 +44,7 @@ public class LintIT {
     write("module/src/test/java/NewTest.java", HEADER + "import java.util.*;\nclass NewTest {}\n");
     write(
         "module/src/main/java/New.java",
-        HEADER + "package some;\nclass New { private int unused; }\n");
+        HEADER + "package some;\nclass New { private int count; }\n");
 
     int status = run(ROOT.resolve("dev/lint.sh").toString());
     assertEquals(said, 1, status);

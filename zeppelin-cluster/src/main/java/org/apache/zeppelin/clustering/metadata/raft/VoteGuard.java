@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -42,6 +43,12 @@ final class VoteGuard implements ServerInterceptor {
   private final Runnable flush;
 
   /**
+   * Ratis clears the vote when it sees a higher term. That can be the candidate's, between its
+   * pre-vote and its request for the vote.
+   */
+  private final AtomicReference<RaftPeerId> lastSeenVote = new AtomicReference<>();
+
+  /**
    * @param logIsEmpty true while this server has no log
    * @param lastVote the server for which this one has voted in its current term; called while it
    *     has no log
@@ -58,12 +65,18 @@ final class VoteGuard implements ServerInterceptor {
     return !logIsEmpty || candidatesLogIsEmpty || lastVoteWasForCandidate;
   }
 
-  private boolean mayVote(RequestVoteRequestProto request) {
+  boolean mayVote(RequestVoteRequestProto request) {
     boolean empty = logIsEmpty.getAsBoolean();
     RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
     // The terms of a log begin at 1.
     boolean candidatesLogIsEmpty = request.getCandidateLastEntry().getTerm() == 0;
-    return mayVote(empty, candidatesLogIsEmpty, empty && candidate.equals(lastVote.get()));
+    return mayVote(empty, candidatesLogIsEmpty, empty && candidate.equals(votedLast()));
+  }
+
+  private RaftPeerId votedLast() {
+    RaftPeerId vote = lastVote.get();
+    boolean cleared = vote == null || vote.toString().isEmpty();
+    return lastSeenVote.updateAndGet(seen -> cleared ? seen : vote);
   }
 
   @Override
