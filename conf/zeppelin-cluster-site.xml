@@ -445,6 +445,19 @@
       least used one. Logins that never used a websocket, such as those of scripts, end
       first.</description>
   </property>
+  <property>
+    <name>zeppelin.cluster.login.max.bytes</name>
+    <value>65536</value>
+    <description>Maximum size, in bytes, of a session with OpenID Connect, with its tokens and
+      claims. A larger session is valid on one server only, which logs a warning.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.login.begun.writes.per.minute</name>
+    <value>1200</value>
+    <description>How often in a minute a server may write to the metadata for logins with OpenID
+      Connect that are not complete. A login needs up to three such writes. Above the limit, new
+      logins get status 429; users who are logged in are not affected.</description>
+  </property>
 
   <!-- Limits -->
 

@@ -17,6 +17,9 @@ final class IdleTime {
   /** Minimum number of writes within the timeout of a session that is in use. */
   private static final int TOUCHES_PER_TIMEOUT = 4;
 
+  /** How long a user may take on the login page of a provider. */
+  static final long BEGUN_MILLIS = 600_000;
+
   private IdleTime() {}
 
   /**
@@ -31,7 +34,8 @@ final class IdleTime {
 
   /** As the other method, for the login in an entry. */
   static boolean isOver(long now, LoginEntry login, LoginSettings settings) {
-    return isOver(now, login.getLastAccessMillis(), login.getTimeoutMillis(), settings);
+    long timeout = SessionForm.isBegun(login) ? BEGUN_MILLIS : login.getTimeoutMillis();
+    return isOver(now, login.getLastAccessMillis(), timeout, settings);
   }
 
   /** True if this use must be written to the metadata. */

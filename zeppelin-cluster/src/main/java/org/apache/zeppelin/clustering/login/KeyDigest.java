@@ -26,7 +26,7 @@ final class KeyDigest {
     return new UUID(digest.getLong(), digest.getLong()).toString();
   }
 
-  private static byte[] sha256(String text) {
+  static byte[] sha256(String text) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
     } catch (NoSuchAlgorithmException e) {

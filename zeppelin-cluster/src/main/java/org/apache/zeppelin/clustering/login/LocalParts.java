@@ -50,13 +50,16 @@ final class LocalParts {
     return parts.getOrDefault(key, NONE);
   }
 
-  void keep(String key, SimpleSession session) {
-    Map<Object, Object> attributes = SessionForm.rest(session);
+  /**
+   * @param attributes those that the entry of the session does not have
+   */
+  void keep(String key, SimpleSession session, Map<Object, Object> attributes) {
     for (Map.Entry<Object, Object> attribute : attributes.entrySet()) {
-      if (!NEEDLESS.contains(String.valueOf(attribute.getKey()))
+      if (SessionForm.isLogin(session)
+          && !NEEDLESS.contains(String.valueOf(attribute.getKey()))
           && reported.add(attribute.getKey())) {
         LOGGER.warn(
-            "Session attribute stays on this server: it is not text name={} type={}",
+            "Session attribute stays on this server: its type cannot be shared name={} type={}",
             attribute.getKey(),
             attribute.getValue().getClass().getName());
       }

@@ -117,6 +117,11 @@ final class LoginEntries {
         .collect(Collectors.toList());
   }
 
+  /** Returns the index up to which this server has applied the log. */
+  long knownIndex() {
+    return metadata.local().index();
+  }
+
   /** Returns the latest committed entries. */
   List<Entry> latestUnder(String prefix) {
     awaitFresh(0);

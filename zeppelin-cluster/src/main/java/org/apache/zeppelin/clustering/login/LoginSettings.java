@@ -10,6 +10,8 @@ public final class LoginSettings {
   private final long waitMillis;
   private final long rolesMaxAgeMillis;
   private final int maxPerUser;
+  private final int maxBytes;
+  private final int begunWritesPerMinute;
 
   /**
    * @param staleMaxMillis how long a server may accept a login that ended on another server
@@ -18,6 +20,8 @@ public final class LoginSettings {
    * @param waitMillis how long a request waits for a majority
    * @param rolesMaxAgeMillis how long the roles of a user are cached
    * @param maxPerUser maximum number of logins per user
+   * @param maxBytes maximum size of the sealed attributes of a session
+   * @param begunWritesPerMinute how often this server may write a login that is not complete
    */
   public LoginSettings(
       long staleMaxMillis,
@@ -25,13 +29,17 @@ public final class LoginSettings {
       long clockDifferenceMillis,
       long waitMillis,
       long rolesMaxAgeMillis,
-      int maxPerUser) {
+      int maxPerUser,
+      int maxBytes,
+      int begunWritesPerMinute) {
     this.staleMaxMillis = staleMaxMillis;
     this.touchIntervalMillis = touchIntervalMillis;
     this.clockDifferenceMillis = clockDifferenceMillis;
     this.waitMillis = waitMillis;
     this.rolesMaxAgeMillis = rolesMaxAgeMillis;
     this.maxPerUser = maxPerUser;
+    this.maxBytes = maxBytes;
+    this.begunWritesPerMinute = begunWritesPerMinute;
   }
 
   long staleMaxMillis() {
@@ -56,5 +64,13 @@ public final class LoginSettings {
 
   int maxPerUser() {
     return maxPerUser;
+  }
+
+  int maxBytes() {
+    return maxBytes;
+  }
+
+  int begunWritesPerMinute() {
+    return begunWritesPerMinute;
   }
 }

@@ -10,6 +10,8 @@ import org.eclipse.jetty.http.HttpStatus;
 /**
  * Logins cannot be checked because there is no majority. Jetty answers the request with status 503.
  * A redirect to the login page would replace the cookie of a session that may still be valid.
+ *
+ * <p>Also the refusal of a new login, with another status.
  */
 final class LoginUnavailableException extends BadMessageException {
 
@@ -17,6 +19,17 @@ final class LoginUnavailableException extends BadMessageException {
 
   private LoginUnavailableException(int status, MetadataException cause) {
     super(status, cause.getMessage(), cause);
+  }
+
+  private LoginUnavailableException(int status, String message) {
+    super(status, message);
+  }
+
+  /** Has status 429, because status 503 would take the server out of the load balancer. */
+  static LoginUnavailableException tooMany() {
+    return new LoginUnavailableException(
+        HttpStatus.TOO_MANY_REQUESTS_429,
+        "Too many logins have begun on this server. Try again in a minute");
   }
 
   /**

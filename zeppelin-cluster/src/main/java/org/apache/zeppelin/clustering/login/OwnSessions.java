@@ -18,9 +18,9 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /**
- * Holds the sessions that only this server has: those without a user, and those whose user has no
- * name that can be shared. The latter have an entry in the metadata for their ticket, which is
- * valid on all servers. They end with this entry, and their use keeps it alive. Thread safe.
+ * Holds the sessions that only this server has: those without a user, and those whose principals
+ * cannot be shared. The latter have an entry in the metadata for their ticket, which is valid on
+ * all servers. They end with this entry, and their use keeps it alive. Thread safe.
  */
 final class OwnSessions {
 
@@ -52,6 +52,11 @@ final class OwnSessions {
 
   boolean has(Serializable id) {
     return sessions.containsKey(id);
+  }
+
+  /** True for a login that cannot be shared. */
+  boolean hasEntry(Serializable id) {
+    return withEntry.contains(id);
   }
 
   /**

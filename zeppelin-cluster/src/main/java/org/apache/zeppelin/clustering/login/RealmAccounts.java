@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.shiro.SecurityUtils;
@@ -9,11 +13,15 @@ import org.apache.shiro.UnavailableSecurityManagerException;
 import org.apache.shiro.authc.AuthenticationException;
 import org.apache.shiro.authc.UnknownAccountException;
 import org.apache.shiro.authc.UsernamePasswordToken;
+import org.apache.shiro.authz.Authorizer;
+import org.apache.shiro.config.Ini;
 import org.apache.shiro.mgt.RealmSecurityManager;
 import org.apache.shiro.realm.Realm;
 import org.apache.shiro.realm.SimpleAccountRealm;
 import org.apache.shiro.realm.jdbc.JdbcRealm;
+import org.apache.shiro.realm.text.IniRealm;
 import org.apache.shiro.realm.text.PropertiesRealm;
+import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 
 /**
@@ -73,6 +81,31 @@ public final class RealmAccounts implements Function<LoginPrincipal, Account>, A
 
   private static Collection<Realm> realms() {
     return ((RealmSecurityManager) SecurityUtils.getSecurityManager()).getRealms();
+  }
+
+  /**
+   * Returns the roles that realms read from principals that are objects, sorted. Other servers
+   * cannot look them up by the user's name. As in Zeppelin, only those in {@code [roles]} count.
+   */
+  static List<String> rolesOfObjects(PrincipalCollection principals) {
+    return isConfigured() ? rolesOfObjects(realms(), principals) : List.of();
+  }
+
+  static List<String> rolesOfObjects(Collection<Realm> realms, PrincipalCollection principals) {
+    Set<String> listed = new TreeSet<>();
+    List<Authorizer> issuers = new ArrayList<>();
+    for (Realm realm : realms) {
+      Ini ini = realm instanceof IniRealm ? ((IniRealm) realm).getIni() : null;
+      if (ini != null && ini.containsKey(IniRealm.ROLES_SECTION_NAME)) {
+        listed.addAll(ini.get(IniRealm.ROLES_SECTION_NAME).keySet());
+      }
+      if (realm instanceof Authorizer
+          && !SessionForm.areText(principals.fromRealm(realm.getName()))) {
+        issuers.add((Authorizer) realm);
+      }
+    }
+    listed.removeIf(role -> issuers.stream().noneMatch(realm -> realm.hasRole(principals, role)));
+    return new ArrayList<>(listed);
   }
 
   private static Account ask(LoginPrincipal principal) {

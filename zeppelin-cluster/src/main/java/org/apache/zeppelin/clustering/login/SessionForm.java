@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.subject.PrincipalCollection;
@@ -22,14 +23,65 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 
 /**
  * Converts between Shiro's sessions and metadata entries. Attributes that an entry cannot hold stay
- * on the server where they were set. Pure functions.
+ * on the server where they were set. Pure functions, except for the lookup of roles.
+ *
+ * <p>An entry with {@link Seal sealed} attributes is marked as that of a ticket only. A server of
+ * an earlier release then accepts its ticket and its roles, and leaves its attributes as they are.
  */
 final class SessionForm {
 
   private static final String PRINCIPALS = DefaultSubjectContext.PRINCIPALS_SESSION_KEY;
   private static final String AUTHENTICATED = DefaultSubjectContext.AUTHENTICATED_SESSION_KEY;
 
+  // The one attribute of a sealed entry.
+  private static final String SEALED_LOGIN = "zeppelin-cluster.sealed.login";
+  private static final String SEALED_BEGUN = "zeppelin-cluster.sealed.begun";
+
+  /** The user of a begun login. No release looks up a ticket for this name. */
+  private static final String NOBODY = "anonymous";
+
+  /** The attributes that pac4j sets for the callback, after the name of its client. */
+  private static final Pattern FOR_CALLBACK =
+      Pattern.compile(".*\\$(state|nonce|codeVerifier)SessionParameter");
+
   private SessionForm() {}
+
+  /** True if the session has not ended, and has no user yet but data for a provider's callback. */
+  static boolean isBegun(SimpleSession session) {
+    return session.getStopTimestamp() == null
+        && !session.isExpired()
+        && !isLogin(session)
+        && attributes(session).keySet().stream().anyMatch(SessionForm::isForCallback);
+  }
+
+  static boolean isBegun(LoginEntry entry) {
+    return entry.isTicketOnly() && entry.getAttributes().containsKey(SEALED_BEGUN);
+  }
+
+  static boolean isForCallback(Object attribute) {
+    return FOR_CALLBACK.matcher(String.valueOf(attribute)).matches();
+  }
+
+  /** The sealed attributes of an entry, if it has any. */
+  static Optional<String> sealed(LoginEntry entry) {
+    return Optional.ofNullable(
+        entry.getAttributes().get(isBegun(entry) ? SEALED_BEGUN : SEALED_LOGIN));
+  }
+
+  /** Creates the entry of a login or a begun login with these sealed attributes. */
+  static LoginEntry sealedEntry(SimpleSession session, String sealed) {
+    boolean login = isLogin(session);
+    LoginEntry entry =
+        new LoginEntry(
+                session.getStartTimestamp().getTime(),
+                session.getLastAccessTime().getTime(),
+                session.getTimeout(),
+                List.of(new LoginPrincipal("", login ? user(session) : NOBODY)),
+                Map.of(login ? SEALED_LOGIN : SEALED_BEGUN, sealed))
+            .setHost(session.getHost())
+            .setTicketOnly(true);
+    return login ? entry.setRoles(RealmAccounts.rolesOfObjects(principals(session))) : entry;
+  }
 
   /** True if a user is logged in and the session has not ended. */
   static boolean isLogin(SimpleSession session) {
@@ -45,20 +97,22 @@ final class SessionForm {
     return principals instanceof PrincipalCollection ? (PrincipalCollection) principals : null;
   }
 
-  /** Describes a principal that is not text, with its realm. Empty if all principals are text. */
-  static Optional<String> notShared(SimpleSession session) {
-    return notShared(principals(session));
+  /** True if a user is logged in, and all principals are text. */
+  static boolean isTextLogin(SimpleSession session) {
+    return isLogin(session) && areText(principals(session).asList());
   }
 
-  private static Optional<String> notShared(PrincipalCollection principals) {
-    for (String realm : principals.getRealmNames()) {
-      for (Object principal : principals.fromRealm(realm)) {
-        if (!(principal instanceof String)) {
-          return Optional.of("a " + principal.getClass().getName() + " of realm " + realm);
-        }
-      }
-    }
-    return Optional.empty();
+  static boolean areText(Collection<?> principals) {
+    return principals.stream().allMatch(String.class::isInstance);
+  }
+
+  /** Why the principals of a login cannot be sealed. Empty if they can. */
+  static Optional<String> notSealed(SimpleSession session) {
+    Object first = principals(session).getPrimaryPrincipal();
+    return first instanceof String || first instanceof Principal
+        ? AttributeJson.obstacle(principals(session))
+            .map(why -> "the principal cannot be shared: " + why)
+        : Optional.of("the principal has no name");
   }
 
   /** Creates the entry of a session. A user must be logged in, and all principals must be text. */
@@ -93,7 +147,7 @@ final class SessionForm {
     Object principals = session.map(s -> s.getAttribute(PRINCIPALS)).orElse(null);
     PrincipalCollection who =
         principals instanceof PrincipalCollection ? (PrincipalCollection) principals : null;
-    boolean named = who == null || notShared(who).isEmpty();
+    boolean named = who == null || areText(who.asList());
     List<LoginPrincipal> names =
         who == null || !named ? List.of(new LoginPrincipal("", user)) : names(who);
     LoginEntry entry =
@@ -113,14 +167,15 @@ final class SessionForm {
    * them when the browser gets its ticket.
    */
   static LoginEntry unnamed(SimpleSession session) {
-    Object principal = principals(session).getPrimaryPrincipal();
-    // Zeppelin names the user in the same way.
-    String user =
-        principal instanceof Principal
-            ? ((Principal) principal).getName()
-            : String.valueOf(principal);
     long loginMillis = session.getLastAccessTime().getTime();
-    return ticketOnly(user, List.of(), Optional.of(session), loginMillis).setRoles(null);
+    return ticketOnly(user(session), List.of(), Optional.of(session), loginMillis).setRoles(null);
+  }
+
+  /** Zeppelin names the user in the same way. */
+  private static String user(SimpleSession session) {
+    Object principal = principals(session).getPrimaryPrincipal();
+    return String.valueOf(
+        principal instanceof Principal ? ((Principal) principal).getName() : principal);
   }
 
   private static List<LoginPrincipal> names(PrincipalCollection principals) {
@@ -142,7 +197,7 @@ final class SessionForm {
     return rest;
   }
 
-  private static Map<Object, Object> attributes(SimpleSession session) {
+  static Map<Object, Object> attributes(SimpleSession session) {
     Map<Object, Object> attributes = session.getAttributes();
     return attributes == null ? Collections.emptyMap() : attributes;
   }
@@ -162,14 +217,19 @@ final class SessionForm {
     return plain;
   }
 
-  /** Sets the content of a session from its entry and the attributes that the entry cannot hold. */
-  static void fill(SimpleSession session, String id, LoginEntry entry, Map<Object, Object> rest) {
+  /** The attributes of a session that an entry without a seal holds. */
+  static Map<Object, Object> textAttributes(LoginEntry entry) {
     SimplePrincipalCollection principals = new SimplePrincipalCollection();
     entry.getPrincipals().forEach(p -> principals.add(p.getName(), p.getRealm()));
-    Map<Object, Object> attributes = new HashMap<>(rest);
-    attributes.putAll(entry.getAttributes());
+    Map<Object, Object> attributes = new HashMap<>(entry.getAttributes());
     attributes.put(PRINCIPALS, principals);
     attributes.put(AUTHENTICATED, Boolean.TRUE);
+    return attributes;
+  }
+
+  /** Sets the content of a session from its entry and all its attributes. */
+  static void fill(
+      SimpleSession session, String id, LoginEntry entry, Map<Object, Object> attributes) {
     session.setId(id);
     session.setHost(entry.getHost());
     session.setStartTimestamp(new Date(entry.getStartMillis()));

@@ -3,8 +3,12 @@ package org.apache.zeppelin.clustering.login;
 
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /** A copy of a shared session, made for one access. Used by one thread. */
 final class SharedSession extends SimpleSession {
@@ -15,24 +19,37 @@ final class SharedSession extends SimpleSession {
   private final transient LongSupplier wallClockMillis;
   private final String key;
   private final long version;
-  private final long written;
+  private final transient LoginEntry login;
+  private final transient Map<Object, Object> read;
 
   /**
-   * @param key key of the copied entry
-   * @param version version of the copied entry
-   * @param written time of the last access in the entry
+   * @param attributes those of the entry, and those that only this server has
    */
   SharedSession(
       LoginSettings settings,
       LongSupplier wallClockMillis,
-      String key,
-      long version,
-      long written) {
+      String id,
+      Entry entry,
+      Map<Object, Object> attributes) {
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
-    this.key = key;
-    this.version = version;
-    this.written = written;
+    this.key = entry.getKey();
+    this.version = entry.getVersion();
+    this.login = entry.getValue().getLogin();
+    this.read = attributes;
+    SessionForm.fill(this, id, login, new HashMap<>(attributes));
+  }
+
+  /** True if no user was logged in when the copy was made. */
+  boolean wasBegun() {
+    return SessionForm.isBegun(login);
+  }
+
+  /** True if the copy is of a sealed entry, and at most its last access was changed. */
+  boolean isSealedAndUnchanged() {
+    return login.isTicketOnly()
+        && getTimeout() == login.getTimeoutMillis()
+        && read.equals(getAttributes());
   }
 
   /** Key of the copied entry. */
@@ -47,6 +64,7 @@ final class SharedSession extends SimpleSession {
 
   /** True if the last access must be written to the metadata. */
   boolean isToBeWritten() {
+    long written = login.getLastAccessMillis();
     return IdleTime.isToBeWritten(getLastAccessTime().getTime(), written, getTimeout(), settings);
   }
 

@@ -5,10 +5,10 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores Shiro's sessions. Sessions of users who are logged in are shared by all servers. Other
- * sessions stay in the memory of this server, because any client can create them without a login.
+ * Stores Shiro's sessions. Sessions of users who are logged in are shared by all servers, and so
+ * are those that wait for the callback of a provider ({@link SealedSessions}). Other sessions stay
+ * in the memory of this server, because any client can create them without a login.
  *
  * <p>Shiro must not cache these sessions: it would keep those that ended on other servers.
  *
@@ -47,7 +48,7 @@ final class SharedSessions extends AbstractSessionDAO {
   private final OwnSessions own;
   private final LocalParts parts = new LocalParts();
   private final OutageLogins accepted;
-  private final Set<Object> reported = ConcurrentHashMap.newKeySet();
+  private final SealedSessions sealed;
 
   /**
    * @param wallClockMillis the clock that Shiro uses for sessions
@@ -67,6 +68,7 @@ final class SharedSessions extends AbstractSessionDAO {
     this.former = new FormerLogins(entries, logins);
     this.accepted = new OutageLogins(logins, parts, readsStatus, nanoTicker);
     this.own = new OwnSessions(entries, logins, settings, wallClockMillis);
+    this.sealed = new SealedSessions(settings, nanoTicker);
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
   }
@@ -98,15 +100,27 @@ final class SharedSessions extends AbstractSessionDAO {
     if (!(id instanceof String) || !ID.matcher((String) id).matches()) {
       return null;
     }
-    Optional<Entry> entry =
-        LoginUnavailableException.rethrow(() -> former.read((String) id, accepted::read));
+    Optional<Entry> entry = LoginUnavailableException.rethrow(() -> read((String) id));
     if (entry.isEmpty()) {
-      parts.forget(Tickets.keyOfSession((String) id));
+      forget(Tickets.keyOfSession((String) id));
     }
-    return entry
-        .filter(e -> !e.getValue().getLogin().isTicketOnly())
-        .map(e -> session(e, (String) id))
-        .orElse(null);
+    return entry.flatMap(found -> session(found, (String) id)).orElse(null);
+  }
+
+  private Optional<Entry> read(String id) {
+    // Another server may have continued or completed a begun login a moment ago.
+    return former
+        .read(id, accepted::read)
+        .flatMap(entry -> isBegun(entry) ? entries.latest(entry.getKey()) : Optional.of(entry));
+  }
+
+  private static boolean isBegun(Entry entry) {
+    return SessionForm.isBegun(entry.getValue().getLogin());
+  }
+
+  private void forget(String key) {
+    parts.forget(key);
+    sealed.forget(key);
   }
 
   /** The sessions that only this server has. */
@@ -114,17 +128,22 @@ final class SharedSessions extends AbstractSessionDAO {
     return own;
   }
 
-  private SharedSession session(Entry entry, String id) {
+  /** Empty if the entry is only that of a ticket. */
+  private Optional<SharedSession> session(Entry entry, String id) {
+    LoginEntry login = entry.getValue().getLogin();
+    Optional<Map<Object, Object>> shared =
+        login.isTicketOnly()
+            ? sealed.attributes(id, login)
+            : Optional.of(SessionForm.textAttributes(login));
+    return shared.map(attributes -> session(entry, id, attributes));
+  }
+
+  private SharedSession session(Entry entry, String id, Map<Object, Object> shared) {
     LoginEntry login = entry.getValue().getLogin();
     LocalParts.Part part = parts.get(entry.getKey());
-    SharedSession session =
-        new SharedSession(
-            settings,
-            wallClockMillis,
-            entry.getKey(),
-            entry.getVersion(),
-            login.getLastAccessMillis());
-    SessionForm.fill(session, id, login, part.attributes());
+    Map<Object, Object> attributes = new HashMap<>(part.attributes());
+    attributes.putAll(shared);
+    SharedSession session = new SharedSession(settings, wallClockMillis, id, entry, attributes);
     if (part.lastAccess() > login.getLastAccessMillis()) {
       session.setLastAccessTime(new Date(part.lastAccess()));
     }
@@ -141,56 +160,101 @@ final class SharedSessions extends AbstractSessionDAO {
       updateShared((SharedSession) session);
     } else if (!own.has(session.getId())) {
       throw unknown(session.getId());
-    } else if (!SessionForm.isLogin(session)) {
-      own.loggedOut(session.getId());
-    } else if (isSharable(session)) {
-      share(session);
-    } else {
-      own.used(session);
+    } else if (own.hasEntry(session.getId()) || !share(session)) {
+      keepHere(session);
     }
   }
 
-  private boolean isSharable(SimpleSession session) {
-    Optional<String> obstacle = SessionForm.notShared(session);
-    obstacle
-        .filter(reported::add)
-        .ifPresent(
-            what ->
-                LOGGER.warn(
-                    "Logins are valid on this server only: the principal is not text"
-                        + " principal={}",
-                    what));
-    return obstacle.isEmpty();
+  private void keepHere(SimpleSession session) {
+    if (SessionForm.isLogin(session)) {
+      own.used(session);
+    } else {
+      own.loggedOut(session.getId());
+    }
   }
 
-  private void share(SimpleSession session) {
+  /**
+   * Returns the entry for a session; empty if the session stays on this server.
+   *
+   * @param rest receives the attributes that the entry does not have
+   */
+  private Optional<LoginEntry> entry(SimpleSession session, Map<Object, Object> rest) {
+    if (SessionForm.isTextLogin(session)) {
+      rest.putAll(SessionForm.rest(session));
+      return Optional.of(SessionForm.entry(session));
+    }
+    // A server of format 1 would take the entry for a session with a user.
+    return (SessionForm.isLogin(session) || SessionForm.isBegun(session))
+            && !entries.hasFirstFormat()
+        ? sealed.entry(session, rest)
+        : Optional.empty();
+  }
+
+  /** Returns false if the session stays on this server. */
+  private boolean share(SimpleSession session) {
+    boolean stays = false;
     try {
-      String key = former.keyOfNew(session.getId().toString());
-      logins.create(key, SessionForm.entry(session));
-      parts.keep(key, session);
+      Map<Object, Object> rest = new HashMap<>();
+      Optional<LoginEntry> entry = entry(session, rest);
+      stays = entry.isEmpty();
+      if (!stays) {
+        String key = former.keyOfNew(session.getId().toString());
+        logins.create(key, entry.get());
+        parts.keep(key, session, rest);
+      }
+      return !stays;
     } finally {
       // Also after a failure: Shiro has marked the session as a login already.
-      own.forget(session.getId());
+      if (!stays) {
+        own.forget(session.getId());
+      }
     }
   }
 
   private void updateShared(SharedSession session) {
-    if (!SessionForm.isLogin(session)) {
+    if (!SessionForm.isLogin(session) && !(session.wasBegun() && SessionForm.isBegun(session))) {
       end(session);
       return;
     }
-    parts.keep(session.key(), session);
-    LoginEntry wanted = SessionForm.entry(session);
-    Optional<Entry> current = entries.known(session.key());
-    if (current.isEmpty()) {
-      throw unknown(session.getId());
+    String key = session.key();
+    Entry current = entries.known(key).orElseThrow(() -> unknown(session.getId()));
+    LoginEntry before = current.getValue().getLogin();
+    if (session.isSealedAndUnchanged()) {
+      parts.keep(key, session, parts.get(key).attributes());
+      touch(session, current);
+      return;
     }
-    wanted.setConnected(current.get().getValue().getLogin().isConnected());
-    if (!sameButUse(current.get().getValue().getLogin(), wanted)) {
-      write(session, wanted);
-    } else if (session.isToBeWritten() && !accepted.outage()) {
-      entries.touch(session.key(), current.get().getVersion(), EntryValue.login(wanted));
+    Map<Object, Object> rest = new HashMap<>();
+    Optional<LoginEntry> wanted = entry(session, rest);
+    if (wanted.isEmpty()) {
+      takeBack(session);
+      return;
     }
+    parts.keep(key, session, rest);
+    if (sameButUse(before, wanted.get().setConnected(before.isConnected()))) {
+      touch(session, current);
+    } else {
+      write(session, wanted.get());
+    }
+  }
+
+  /** Writes the use of a login now and then. That of a begun one is not written. */
+  private void touch(SharedSession session, Entry current) {
+    if (session.isToBeWritten() && !session.wasBegun() && !accepted.outage()) {
+      LoginEntry used =
+          new LoginEntry(current.getValue().getLogin())
+              .setLastAccessMillis(session.getLastAccessTime().getTime());
+      entries.touch(session.key(), current.getVersion(), EntryValue.login(used));
+    }
+  }
+
+  /** Keeps a session on this server that cannot be shared any more. */
+  private void takeBack(SharedSession session) {
+    forget(session.key());
+    entries.remove(session.key(), value -> true);
+    SimpleSession plain = SessionForm.plain(session);
+    own.add(plain);
+    keepHere(plain);
   }
 
   private static boolean sameButUse(LoginEntry before, LoginEntry now) {
@@ -206,18 +270,29 @@ final class SharedSessions extends AbstractSessionDAO {
     while (!entries.compareAndSet(key, version, EntryValue.login(wanted))) {
       // Another server changed the session: the last change wins. After a logout the session stays
       // ended.
-      version = entries.latest(key).orElseThrow(() -> unknown(session.getId())).getVersion();
+      Entry latest = entries.latest(key).orElseThrow(() -> unknown(session.getId()));
+      if (SessionForm.isBegun(wanted) && !isBegun(latest)) {
+        // Another request has completed the login.
+        return;
+      }
+      version = latest.getVersion();
+    }
+    if (session.wasBegun() && !SessionForm.isBegun(wanted)) {
+      logins.made(key, logins.userOf(wanted));
     }
   }
 
   private void end(SharedSession session) {
-    parts.forget(session.key());
+    forget(session.key());
     if (session.isExpired()) {
       removeExpired(session);
       return;
     }
     if (session.getStopTimestamp() == null) {
-      own.add(SessionForm.plain(session));
+      SimpleSession plain = SessionForm.plain(session);
+      // Otherwise the next step of the logout would share the session as a begun login.
+      SessionForm.attributes(plain).keySet().removeIf(SessionForm::isForCallback);
+      own.add(plain);
     }
     Optional<Entry> login = entries.known(session.key());
     try {
@@ -244,7 +319,7 @@ final class SharedSessions extends AbstractSessionDAO {
           own.end(session.getId());
           if (session instanceof SharedSession) {
             String key = ((SharedSession) session).key();
-            parts.forget(key);
+            forget(key);
             if (!((SharedSession) session).isExpired()) {
               entries.remove(key, value -> true);
             }
@@ -261,10 +336,11 @@ final class SharedSessions extends AbstractSessionDAO {
     List<Session> active = new ArrayList<>(own.withoutEntry());
     for (Entry entry : entries.knownUnder(Keys.LOGIN_PREFIX)) {
       if (!entry.getValue().getLogin().isTicketOnly()) {
-        active.add(session(entry, entry.getKey()));
+        session(entry, entry.getKey()).ifPresent(active::add);
       }
     }
     parts.retain(key -> entries.known(key).isPresent());
+    sealed.retain(key -> entries.known(key).isPresent());
     return active;
   }
 

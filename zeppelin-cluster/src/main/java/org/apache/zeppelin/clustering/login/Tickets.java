@@ -72,6 +72,7 @@ final class Tickets {
     Optional<Entry> entry =
         known
             .or(() -> logins.read(key))
+            .filter(found -> !SessionForm.isBegun(found.getValue().getLogin()))
             .filter(found -> user.equals(logins.userOf(found.getValue().getLogin())));
     if (entry.isEmpty()) {
       return false;
@@ -120,8 +121,8 @@ final class Tickets {
   }
 
   /**
-   * Deletes tickets that have timed out and belong to no shared session, which Shiro does not
-   * check.
+   * Deletes tickets that have timed out and belong to no shared session or to a sealed one, which
+   * Shiro does not check.
    */
   void sweep() {
     long now = wallClockMillis.getAsLong();

@@ -3,7 +3,10 @@ package org.apache.zeppelin.clustering.login;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +45,9 @@ final class UserLogins {
   private final Function<LoginPrincipal, Account> accounts;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
   private volatile long configuredAt;
+
+  /** A log index, and the roles of each user at this index. */
+  private volatile Map.Entry<Long, Map<String, Set<String>>> keptRoles = Map.entry(-1L, Map.of());
 
   /**
    * @param naming converts a principal's name to Zeppelin's name of the user
@@ -196,12 +202,26 @@ final class UserLogins {
     }
   }
 
-  /** Roles that are stored with the user's logins because no realm can look them up by name. */
+  /**
+   * Roles that are stored with the user's logins because no realm can look them up by name, as far
+   * as this server has applied the log. Fast enough for each message.
+   */
   Set<String> keptRoles(String user) {
-    return entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-        .filter(entry -> login(entry).isSetRoles() && user.equals(userOf(login(entry))))
-        .flatMap(entry -> login(entry).getRoles().stream())
-        .collect(Collectors.toSet());
+    long index = entries.knownIndex();
+    Map.Entry<Long, Map<String, Set<String>>> known = keptRoles;
+    if (known.getKey() != index) {
+      Map<String, Set<String>> byUser = new HashMap<>();
+      for (Entry entry : entries.knownUnder(Keys.LOGIN_PREFIX)) {
+        if (login(entry).isSetRoles()) {
+          byUser
+              .computeIfAbsent(userOf(login(entry)), name -> new HashSet<>())
+              .addAll(login(entry).getRoles());
+        }
+      }
+      known = Map.entry(index, byUser);
+      keptRoles = known;
+    }
+    return Set.copyOf(known.getValue().getOrDefault(user, Set.of()));
   }
 
   /**

@@ -5,75 +5,45 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
-import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
-import org.junit.Before;
 import org.junit.Test;
 
 /** One server beside servers of format 1, whose entries the tests write and read. */
 public class FormerLoginsTest {
 
-  private final Metadata metadata = mock(Metadata.class);
+  private final MemoryLog log = new MemoryLog();
+  private final Metadata metadata = log.server(false);
   private final SharedLogins logins =
       new SharedLogins(
           metadata,
           (key, commands) -> metadata.commit(commands),
-          new LoginSettings(0, 60_000, 300_000, 4_000, 0, 40),
+          new LoginSettings(0, 60_000, 300_000, 4_000, 0, 40, 65_536, 1_000),
           name -> name,
           principal -> Account.PRESENT,
           System::nanoTime,
           System::currentTimeMillis,
           () -> false);
   private final SessionDAO sessions = logins.sessions();
-  private MetadataState state = MetadataState.empty();
-
-  @Before
-  public void inMemory() {
-    when(metadata.local()).thenAnswer(call -> state);
-    when(metadata.get(any()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(state.get(call.getArgument(0))));
-    when(metadata.commit(any()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(commit(call.getArgument(0))));
-  }
-
-  private Result commit(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request =
-        new Request(new RequestId("test", index, index), FirstFormat.fit(commands, state));
-    ApplyResult applied = state.apply(RequestGroup.record(List.of(request), 0), 1, index);
-    state = applied.state();
-    return applied.results().get(0);
-  }
 
   private void raise() {
-    commit(List.of(Commands.raise(2, "0.1.0")));
+    log.commit(List.of(Commands.raise(2, "0.1.0")));
   }
 
   private static String formerKey(String id) {
@@ -89,10 +59,10 @@ public class FormerLoginsTest {
     long now = System.currentTimeMillis();
     LoginEntry login =
         new LoginEntry(now, now, 600_000, List.of(new LoginPrincipal("ini", user)), Map.of());
-    commit(List.of(Command.put(new PutCommand(formerKey(id), EntryValue.login(login)))));
+    log.commit(List.of(Command.put(new PutCommand(formerKey(id), EntryValue.login(login)))));
     TicketEntry tickets =
         new TicketEntry("list", List.of(), List.of(KeyDigest.of(formerTicket(id))));
-    commit(List.of(Command.put(new PutCommand("ticket/" + user, EntryValue.ticket(tickets)))));
+    log.commit(List.of(Command.put(new PutCommand("ticket/" + user, EntryValue.ticket(tickets)))));
     return id;
   }
 
@@ -110,7 +80,7 @@ public class FormerLoginsTest {
   }
 
   private TicketEntry tickets(String user) {
-    return state.get("ticket/" + user).orElseThrow().getValue().getTicket();
+    return log.state().get("ticket/" + user).orElseThrow().getValue().getTicket();
   }
 
   /** In the order of Zeppelin and Shiro. */
@@ -135,7 +105,7 @@ public class FormerLoginsTest {
     assertFalse(logins.acceptsTicket("bob", formerTicket(ann), true));
 
     String bob = login("bob");
-    assertTrue(state.get(formerKey(bob)).isPresent());
+    assertTrue(log.state().get(formerKey(bob)).isPresent());
     String ticket = ticket("bob", bob);
     assertEquals(List.of(KeyDigest.of(ticket)), tickets("bob").getDigests());
     assertEquals(List.of("staff"), tickets("bob").getRoles());
@@ -147,10 +117,10 @@ public class FormerLoginsTest {
     logOut("ann", formerLogin("ann"));
     formerLogin("bob");
     assertEquals(1, logins.end("bob"));
-    assertEquals(List.of(), state.list(""));
+    assertEquals(List.of(), log.state().list(""));
 
     String eve = formerLogin("eve");
-    commit(List.of(EntryCommands.remove("ticket/eve"), EntryCommands.remove(formerKey(eve))));
+    log.commit(List.of(EntryCommands.remove("ticket/eve"), EntryCommands.remove(formerKey(eve))));
     assertNoCookie(eve);
     assertFalse(logins.acceptsTicket("eve", formerTicket(eve), true));
   }
@@ -164,7 +134,7 @@ public class FormerLoginsTest {
 
     String ticket = ticket("ann", ann);
     logins.sweep();
-    assertEquals(1, state.list("").size());
+    assertEquals(1, log.state().list("").size());
     assertTrue(logins.acceptsTicket("ann", ticket, true));
     logOut("ann", ann);
     assertFalse(logins.acceptsTicket("ann", ticket, true));
@@ -189,7 +159,7 @@ public class FormerLoginsTest {
     assertEquals(List.of(), tickets("ann").getDigests());
     raise();
     logins.sweep();
-    assertEquals(List.of(), state.list("ticket/"));
+    assertEquals(List.of(), log.state().list("ticket/"));
     assertTrue(logins.acceptsTicket("ann", ticket, true));
     assertEquals(ticket, ticket("ann", ann));
   }
@@ -197,9 +167,21 @@ public class FormerLoginsTest {
   @Test
   public void anOlderOwnerHandlesMessagesAfterALogoutInAnotherBrowser() {
     logins.obtainTicket("ann", List.of(), Optional.empty());
-    commit(List.of(EntryCommands.remove("ticket/ann")));
+    log.commit(List.of(EntryCommands.remove("ticket/ann")));
     logins.announce("ann", () -> Set.of("staff"));
     assertEquals(List.of("staff"), tickets("ann").getRoles());
+  }
+
+  @Test
+  public void aBegunLoginIsSharedOnlyInALaterFormat() {
+    SimpleSession session = new SimpleSession();
+    sessions.create(session);
+    session.setAttribute("OidcClient$stateSessionParameter", "state");
+    sessions.update(session);
+    assertEquals(0, log.state().list("login/").size());
+    raise();
+    sessions.update(session);
+    assertEquals(1, log.state().list("login/").size());
   }
 
   @Test

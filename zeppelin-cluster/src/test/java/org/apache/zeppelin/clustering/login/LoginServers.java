@@ -17,6 +17,7 @@ import org.apache.shiro.subject.support.DefaultSubjectContext;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.After;
@@ -32,6 +33,8 @@ abstract class LoginServers {
   static final long TOUCH_MILLIS = 60_000;
   static final long CLOCKS_MILLIS = 300_000;
   static final int MAX_LOGINS = 40;
+  static final int MAX_BYTES = 8_192;
+  static final int MAX_WRITES = 20;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -46,33 +49,38 @@ abstract class LoginServers {
 
   final AtomicLong wallClock = new AtomicLong(System.currentTimeMillis());
 
+  final AtomicLong skippedNanos = new AtomicLong();
+
   /** True while the requests of the test only read the state of the cluster. */
   volatile boolean readsStatus;
 
   @Before
   public void up() throws Exception {
     nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
-    for (TestNode node : nodes) {
-      // With 0 ms for stale logins, the tests detect a server that is behind.
-      LoginSettings settings =
-          new LoginSettings(0, TOUCH_MILLIS, CLOCKS_MILLIS, 4_000, 0, MAX_LOGINS);
-      Set<String> gone = ConcurrentHashMap.newKeySet();
-      removed.add(gone);
-      logins.add(
-          new SharedLogins(
-              node.metadata,
-              (key, commands) -> node.metadata.commit(commands),
-              settings,
-              name -> name,
-              principal -> account(gone, principal.getName()),
-              System::nanoTime,
-              wallClock::get,
-              () -> readsStatus));
-    }
+    // With 0 ms for stale logins, the tests detect a server that is behind.
+    nodes.forEach(node -> add(node.metadata, 0));
     TestNodes.start(nodes);
     TestNodes.await(
         "the format is raised",
         () -> nodes.stream().noneMatch(node -> FirstFormat.applies(node.metadata.local())));
+  }
+
+  void add(Metadata metadata, long staleMillis) {
+    LoginSettings settings =
+        new LoginSettings(
+            staleMillis, TOUCH_MILLIS, CLOCKS_MILLIS, 4_000, 0, MAX_LOGINS, MAX_BYTES, MAX_WRITES);
+    Set<String> gone = ConcurrentHashMap.newKeySet();
+    removed.add(gone);
+    logins.add(
+        new SharedLogins(
+            metadata,
+            (key, commands) -> metadata.commit(commands),
+            settings,
+            name -> name,
+            principal -> account(gone, principal.getName()),
+            () -> System.nanoTime() + skippedNanos.get(),
+            wallClock::get,
+            () -> readsStatus));
   }
 
   private Account account(Set<String> missing, String name) {

@@ -14,6 +14,7 @@ import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.config.Ini;
 import org.apache.shiro.mgt.DefaultSecurityManager;
 import org.apache.shiro.realm.Realm;
+import org.apache.shiro.realm.SimpleAccountRealm;
 import org.apache.shiro.realm.jdbc.JdbcRealm;
 import org.apache.shiro.realm.text.IniRealm;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
@@ -38,6 +39,21 @@ public class RealmAccountsTest {
     assertEquals(
         Account.ABSENT_AT_START, RealmAccounts.find(none, new LoginPrincipal("iniRealm", "Ann")));
     assertEquals(Account.PRESENT, RealmAccounts.find(none, new LoginPrincipal("other", "Ann")));
+  }
+
+  @Test
+  public void onlyListedRolesOfObjectsAreKept() {
+    Ini ini = new Ini();
+    ini.setSectionProperty("users", "ann", "spring, byName");
+    List.of("byName", "admin", "other").forEach(r -> ini.setSectionProperty("roles", r, "*"));
+    SimpleAccountRealm provider = new SimpleAccountRealm("provider");
+    provider.addAccount("ann", "", "admin", "unlisted");
+    IniRealm listing = new IniRealm(ini);
+    listing.setIni(ini);
+    List<Realm> realms = List.of(listing, provider);
+    assertEquals(
+        List.of("admin"),
+        RealmAccounts.rolesOfObjects(realms, LoginServers.names("provider", "ann", 4711)));
   }
 
   @Test

@@ -103,11 +103,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     this.currentRoles =
         new ExpiringCache<>(
             "cluster-roles",
-            user -> {
-              Set<String> all = new HashSet<>(roles.apply(logins.spelled(user)));
-              all.addAll(logins.keptRoles(user));
-              return all;
-            },
+            user -> roles.apply(logins.spelled(user)),
             // Roles that cannot be confirmed grant nothing.
             Set.of(),
             maxAgeNanos,
@@ -273,6 +269,12 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
 
   @Override
   public Set<String> roles(String user) {
-    return new HashSet<>(user.equals(NOBODY) ? Set.of() : currentRoles.get(user));
+    Set<String> roles = new HashSet<>();
+    if (!user.equals(NOBODY)) {
+      roles.addAll(currentRoles.get(user));
+      // These are not cached, because they must count as soon as the user has logged in.
+      roles.addAll(logins.keptRoles(user));
+    }
+    return roles;
   }
 }
