@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.Visitor.expect;
+import static org.apache.zeppelin.clustering.real.Visitor.location;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.junit.Test;
+
+/** conf/shiro-ldap.ini with slapd and nginx. The servers have HTTPS and a context path. */
+public class LdapIT extends CompanyLogin {
+
+  private static final String CONTEXT = "/team/zeppelin";
+  private static final String BASE = "dc=example,dc=com";
+
+  @Override
+  String url(int server) {
+    return "https://localhost:" + port(server) + CONTEXT;
+  }
+
+  @Test
+  public void usersOfTheDirectoryWorkOnAllServers() throws Exception {
+    start();
+    Visitor ann = new Visitor();
+    HttpResponse<String> begin = ann.get(front + "/api/security/ticket");
+    assertEquals(front + "/api/login", location(302, begin));
+    HttpResponse<String> login = expect(200, logIn(ann, "ann"));
+    assertNotEquals(server(begin), server(login));
+    assertCookie(login, ann.cookie(COOKIE), "Secure", "HttpOnly");
+    expect(403, new Visitor().form(front + "/api/login", "userName=ann&password=wrong"));
+    Visitor bob = new Visitor();
+    Visitor eve = new Visitor();
+    expect(200, logIn(bob, "bob"));
+    expect(200, logIn(eve, "eve"));
+
+    String note = noteForAnalysts(ann, server(login));
+    assertRolesDecide(note, ann, bob, eve);
+
+    kill(server(login), ann, note);
+    assertRolesDecide(note, ann, bob, eve);
+
+    assertCookie(assertLogoutCountsEverywhere(ann, bob, note), "deleteMe", "Max-Age=0");
+  }
+
+  private HttpResponse<String> logIn(Visitor visitor, String user) throws Exception {
+    return visitor.form(front + "/api/login", "userName=" + user + "&password=of-" + user);
+  }
+
+  /** A browser keeps the last of several cookies with the same name and path. */
+  private static void assertCookie(HttpResponse<String> answer, String value, String... flags) {
+    String last =
+        answer.headers().allValues("Set-Cookie").stream()
+            .filter(cookie -> cookie.startsWith(COOKIE + "="))
+            .reduce((first, second) -> second)
+            .orElseThrow();
+    List<String> parts = List.of(last.split("; "));
+    assertTrue(last, parts.containsAll(List.of(COOKIE + "=" + value, "Path=" + CONTEXT)));
+    assertTrue(last, parts.containsAll(List.of(flags)));
+  }
+
+  private void start() throws Exception {
+    Balancer nginx =
+        started(
+            Balancer.nginx(
+                program("nginx"), cluster, SERVERS, folder.newFolder().toPath(), this::withTls));
+    front = nginx.url().replace("http:", "https:") + CONTEXT;
+    String shiro = shiro("shiro-ldap.ini", Map.of("ldaps://ldap.example.com:636", slapd()));
+    Path keys = key.resolveSibling("keys.p12");
+    openssl(
+        "pkcs12 -export -inkey "
+            + key
+            + (" -in " + certificate + " -out " + keys)
+            + (" -passout pass:" + SECRET));
+    List<String> settings =
+        new ArrayList<>(
+            List.of(
+                "zeppelin.server.context.path=" + CONTEXT,
+                "zeppelin.ssl=true",
+                "zeppelin.ssl.keystore.path=" + keys,
+                "zeppelin.ssl.keystore.type=PKCS12",
+                "zeppelin.ssl.keystore.password=" + SECRET));
+    for (int server = 1; server <= SERVERS; server++) {
+      settings.add(server + ":zeppelin.server.ssl.port=" + port(server));
+    }
+    List<String> options = new ArrayList<>(List.of("--shiro", shiro));
+    settings.forEach(setting -> options.addAll(List.of("--set", setting)));
+    started(cluster.up(SERVERS, options.toArray(new String[0])));
+    awaitRoundRobin();
+  }
+
+  /** Changes the configuration of nginx as its comments say. */
+  private String withTls(String text) {
+    return text.replaceFirst("(listen 127[0-9.:]*);", "$1 ssl;")
+        .replace("#ssl_", "ssl_")
+        .replace("proxy_pass http:", "proxy_pass https:")
+        .replace("#proxy_ssl_", "proxy_ssl_")
+        .replace("zeppelin.example.com", "localhost")
+        .replaceAll("/etc/ssl/zeppelin(-ca)?\\.pem", certificate.toString())
+        .replace("/etc/ssl/zeppelin.key", key.toString());
+  }
+
+  /** Starts the directory server, and returns its address. */
+  private String slapd() throws Exception {
+    String slapd = program("slapd");
+    Path home = folder.newFolder("slapd").toPath();
+    Path conf =
+        Files.write(
+            home.resolve("slapd.conf"),
+            List.of(
+                "include /etc/ldap/schema/core.schema",
+                "modulepath /usr/lib/ldap",
+                "moduleload back_mdb",
+                "database mdb",
+                "directory " + home,
+                "suffix " + BASE,
+                "access to attrs=userPassword by anonymous auth",
+                "access to * by dn.exact=cn=zeppelin," + BASE + " read"));
+    List<String> entries = new ArrayList<>();
+    entries.add("dn: " + BASE + "\nobjectClass: dcObject\nobjectClass: organization\no: Example\n");
+    entries.add(entry("cn=zeppelin", "person", "sn: zeppelin", "userPassword: " + SECRET));
+    entries.add(entry("ou=people", "organizationalUnit"));
+    entries.add(entry("ou=groups", "organizationalUnit"));
+    for (String user : List.of("ann", "bob", "eve")) {
+      entries.add(
+          entry(
+              "uid=" + user + ",ou=people",
+              "person",
+              "objectClass: uidObject",
+              "cn: " + user,
+              "sn: " + user,
+              "userPassword: of-" + user));
+    }
+    entries.add(entry("cn=zeppelin-admins,ou=groups", "groupOfNames", member("ann")));
+    entries.add(entry("cn=analysts,ou=groups", "groupOfNames", member("ann"), member("bob")));
+    Path ldif = Files.write(home.resolve("entries.ldif"), entries);
+    cluster.execute(List.of(slapd, "-T", "add", "-f", conf.toString(), "-l", ldif.toString()));
+    int port = FreePorts.one();
+    String url = "ldap://127.0.0.1:" + port;
+    started(LocalProgram.start(home, port, slapd, "-d", "0", "-f", conf.toString(), "-h", url));
+    return url;
+  }
+
+  private static String entry(String name, String type, String... attributes) {
+    List<String> lines = new ArrayList<>(List.of("dn: " + name + "," + BASE));
+    lines.add("objectClass: " + type);
+    lines.addAll(List.of(attributes));
+    return String.join("\n", lines) + "\n";
+  }
+
+  private static String member(String user) {
+    return "member: uid=" + user + ",ou=people," + BASE;
+  }
+}

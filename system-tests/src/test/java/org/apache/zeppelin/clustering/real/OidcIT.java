@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.Visitor.expect;
+import static org.apache.zeppelin.clustering.real.Visitor.location;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.Test;
+
+/**
+ * conf/shiro-oidc.ini with the libraries of conf/oidc-libraries.xml, glewlwyd, and HAProxy, which
+ * ends TLS.
+ */
+public class OidcIT extends CompanyLogin {
+
+  private static final String FIRST_PAGE = "/api/notebook?first=page";
+
+  /** Each token of the provider begins with this text, which is its JSON header in Base64. */
+  private static final String TOKEN = "eyJ0eXAiOi";
+
+  private Glewlwyd provider;
+  private String otherInterface = "/classic";
+
+  @Override
+  String url(int server) {
+    return cluster.url(server);
+  }
+
+  @Test
+  public void usersOfTheProviderWorkOnAllServers() throws Exception {
+    Path both = key.resolveSibling("both.pem");
+    Files.writeString(both, Files.readString(certificate) + Files.readString(key));
+    Balancer haproxy =
+        started(
+            Balancer.haproxy(
+                program("haproxy"),
+                cluster,
+                SERVERS,
+                folder.newFolder().toPath(),
+                text -> text.replaceFirst("bind 127.*", "$0 ssl crt " + both)));
+    front = haproxy.url().replace("http:", "https:");
+    start(SERVERS, "--set", "zeppelin.cluster.login.begun.writes.per.minute=40");
+    awaitRoundRobin();
+
+    Visitor ann = new Visitor();
+    HttpResponse<String> begin = ann.get(front + FIRST_PAGE);
+    String request = location(302, begin);
+    assertTrue(request, request.contains("nonce=") && request.contains("code_challenge="));
+    HttpResponse<String> callback = ann.get(provider.logIn("ann", request));
+    assertEquals(front + FIRST_PAGE, location(302, callback));
+    assertNotEquals(server(begin), server(callback));
+    Visitor bob = logIn("bob", front, front);
+    Visitor eve = logIn("eve", front + otherInterface, front);
+    assertACallbackNeedsItsOwnBrowser();
+
+    int lost = server(callback);
+    String note = noteForAnalysts(ann, lost);
+    assertRolesDecide(note, ann, bob, eve);
+
+    Visitor late = new Visitor();
+    String begun = location(302, late.get(url(lost) + FIRST_PAGE));
+    kill(lost, ann, note);
+    assertRolesDecide(note, ann, bob, eve);
+    expect(302, late.get(provider.logIn("bob", begun)));
+    expect(200, late.get(front + "/api/notebook/" + note));
+
+    assertLogoutCountsEverywhere(ann, bob, note);
+    assertVisitorsAreLimited(url(lost % SERVERS + 1), bob);
+    assertNotOnDisk(TOKEN, bob.cookie(COOKIE), request.replaceAll(".*nonce=([^&]*).*", "$1"));
+  }
+
+  @Test
+  public void aServerOfTheFormerReleaseAcceptsTheTicket() throws Exception {
+    front = url(1);
+    String jar = UpgradeIT.releasedJar("59e6c84c");
+    start(2, "--module", "1:" + jar, "--module", "2:" + jar);
+    awaitReady(2);
+    cluster.script("kill", "1");
+    Files.delete(dir.resolve("module/1/zeppelin-cluster.jar"));
+    cluster.script("start", "1");
+    awaitReady(2);
+
+    Visitor ann = logIn("ann", url(1), url(1));
+    Visitor bob = logIn("bob", url(1), url(1));
+    Visitor visitor = new Visitor();
+    expect(302, visitor.get(url(1) + FIRST_PAGE));
+    String note = noteForAnalysts(ann, 1);
+    JsonObject ticket = ticket(bob, url(1));
+    assertOpening("NOTE", url(2), ticket, note);
+    for (Visitor known : List.of(bob, visitor)) {
+      String again = location(302, known.copy().get(url(2) + FIRST_PAGE));
+      assertTrue(again, again.startsWith(provider.issuer()));
+    }
+    assertEquals(ticket, ticket(bob, url(1)));
+    expect(200, logIn("eve", url(2), url(2)).get(url(2) + FIRST_PAGE));
+  }
+
+  /** Logs in as Zeppelin's pages do, which ask for the ticket first. */
+  private Visitor logIn(String user, String begin, String end) throws Exception {
+    Visitor visitor = new Visitor();
+    HttpResponse<String> refusal =
+        visitor.get(begin + "/api/security/ticket", "X-Requested-With", "XMLHttpRequest");
+    String callback = provider.logIn(user, location(401, refusal)).replace(front, end);
+    String cookie = refusal.headers().firstValue("Set-Cookie").orElseThrow();
+    assertTrue(
+        cookie,
+        List.of(cookie.split("; ")).containsAll(List.of("Path=/", "Secure", "SameSite=lax")));
+    assertEquals(front + "/", location(302, visitor.get(callback)));
+    return visitor;
+  }
+
+  private void assertACallbackNeedsItsOwnBrowser() throws Exception {
+    String callback = provider.logIn("eve", location(302, new Visitor().get(front + FIRST_PAGE)));
+    Visitor other = new Visitor();
+    expect(302, other.get(front + FIRST_PAGE));
+    expect(500, other.get(callback));
+    expect(302, other.get(front + FIRST_PAGE));
+  }
+
+  private void assertVisitorsAreLimited(String url, Visitor user) throws Exception {
+    Visitor nobody = new Visitor();
+    HttpResponse<String> refusal =
+        cluster.await(
+            "a refusal",
+            () -> nobody.copy().get(url + FIRST_PAGE),
+            answer -> answer.statusCode() != 302);
+    assertTrue(refusal.body(), expect(429, refusal).body().contains("Too many logins"));
+    expect(200, user.get(url + FIRST_PAGE));
+  }
+
+  private void assertNotOnDisk(String... secrets) throws IOException {
+    for (int server = 1; server <= SERVERS; server++) {
+      StringBuilder text = new StringBuilder();
+      for (Path file : files(Files.walk(dir.resolve("n" + server + "/raft")))) {
+        if (Files.isRegularFile(file)) {
+          text.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+      }
+      assertTrue("the log has the logins", text.indexOf("zeppelin-cluster.sealed") >= 0);
+      String log = cluster.log(server);
+      assertFalse(log, log.contains("stays on this server"));
+      text.append(log);
+      for (String secret : secrets) {
+        assertFalse(secret, text.indexOf(secret) >= 0);
+      }
+    }
+  }
+
+  private void start(int servers, String... more) throws Exception {
+    provider = started(new Glewlwyd(folder.newFolder().toPath(), cluster));
+    provider.serve(
+        Files.readString(key),
+        openssl("pkey -pubout -in " + key),
+        SECRET,
+        front + "/api/callback?client_name=OidcClient");
+    provider.addUser("ann", "admin", "analysts");
+    provider.addUser("bob", "analysts", "not-in-shiro.ini");
+    provider.addUser("eve");
+    Map<String, String> addresses =
+        Map.of(
+            "https://login.example.com", provider.issuer(), "https://zeppelin.example.com", front);
+    List<String> options = new ArrayList<>(List.of(more));
+    options.addAll(List.of("--shiro", shiro("shiro-oidc.ini", addresses)));
+    options.addAll(List.of("--zeppelin", withLibraries().toString()));
+    started(cluster.up(servers, options.toArray(new String[0])));
+  }
+
+  /** Links to the files of Zeppelin, and adds the libraries as oidc-libraries.xml says. */
+  private Path withLibraries() throws Exception {
+    String release = System.getProperty("cluster.zeppelin", "");
+    Path original =
+        Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release).toRealPath();
+    Path home = folder.newFolder("zeppelin").toPath();
+    Path lib = Files.createDirectory(home.resolve("lib"));
+    for (Path file : files(Files.list(original))) {
+      if (!file.endsWith("lib")) {
+        Files.createSymbolicLink(home.resolve(file.getFileName()), file);
+      }
+    }
+    List<String> maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-Dlib=" + lib, "-f"));
+    maven.add(Balancer.conf("oidc-libraries.xml").toString());
+    for (Path file : files(Files.list(original.resolve("lib")))) {
+      String name = file.getFileName().toString();
+      if (!name.matches("(nimbus-jose-jwt|json-smart|accessors-smart)-.*")) {
+        Files.createSymbolicLink(lib.resolve(name), file);
+      }
+      if (name.startsWith("jetty-server-9.")) {
+        maven.add("-Pjavax");
+        otherInterface = "/next";
+      }
+    }
+    cluster.execute(maven);
+    return home;
+  }
+
+  private static List<Path> files(Stream<Path> listing) {
+    try (listing) {
+      return listing.collect(Collectors.toList());
+    }
+  }
+}
