@@ -38,6 +38,9 @@ public interface Cluster {
    */
   String message(NotebookServer server, NotebookSocket socket, String text);
 
+  /** Called when Zeppelin is about to send a message to a single browser. */
+  void answers(Message message);
+
   /** Called when Zeppelin has handled the message on this server. */
   void messageHandled(NotebookSocket socket, String text);
 
@@ -67,6 +70,9 @@ public interface Cluster {
 
   /** Calls of the JAX-RS filter. */
   ClusterRest rest();
+
+  /** Calls of the JAX-RS filter for the audit log. */
+  ClusterAudit audit();
 
   /** Calls about logins, roles and tickets. */
   ClusterLogins logins();

@@ -136,6 +136,11 @@ public final class Hooks {
             .method("onMessage", "org.apache.zeppelin.socket.NotebookSocket", STRING)
             .advice("SocketHooks$Message"));
     hooks.add(
+        Hook.forPurpose("log whether Zeppelin has accepted a browser's message")
+            .in("socket.NotebookServer")
+            .method("serializeMessage", "org.apache.zeppelin.common.Message")
+            .advice("SocketHooks$Answer"));
+    hooks.add(
         Hook.forPurpose("list the connected browsers while browsers connect and disconnect")
             .in("socket.ConnectionManager")
             .method(Hook.CONSTRUCTOR)

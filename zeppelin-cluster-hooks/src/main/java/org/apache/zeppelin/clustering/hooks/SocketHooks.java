@@ -40,6 +40,19 @@ final class SocketHooks {
     }
   }
 
+  /** Zeppelin reports errors and refusals only to the browser, on the thread of its message. */
+  static final class Answer {
+    private Answer() {}
+
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(0) org.apache.zeppelin.common.Message message) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.answers(message);
+      }
+    }
+  }
+
   static final class Broken {
     private Broken() {}
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.javax;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import javax.inject.Provider;
@@ -36,6 +37,7 @@ import org.glassfish.jersey.server.spi.Container;
  *       a resource of the old cluster mode at this path.
  *   <li>It answers calls for which Zeppelin would use the data of one server only.
  *   <li>It forwards calls about a note to the owner of the note.
+ *   <li>It reports calls and their answers to the audit log.
  *   <li>It saves what a call has changed before the answer is sent.
  *   <li>It inserts the ticket into answers to the browser. Zeppelin never gets the ticket, because
  *       it would write it to its log.
@@ -64,6 +66,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     Cluster cluster = ClusterHooks.cluster();
     if (cluster != null) {
       cluster.rest().serve(new RestDispatcher(container.getApplicationHandler(), authentication));
+      cluster.audit().applicationStarts();
     }
   }
 
@@ -86,6 +89,11 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (cluster == null) {
       return;
     }
+    String query = request.getUriInfo().getRequestUri().getRawQuery();
+    if (cluster.caller() == null) {
+      String whole = request.getUriInfo().getPath(false) + (query == null ? "" : "?" + query);
+      cluster.audit().passed(whole, new LoggedIn(authentication.get()), () -> copyOfBody(request));
+    }
     if (climbs(request.getUriInfo().getPath(false))) {
       request.abortWith(Response.status(Response.Status.BAD_REQUEST).build());
       return;
@@ -95,7 +103,6 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     ClusterRest.Answer answer = null;
     if (relative.startsWith(PREFIX)) {
       byte[] body = request.getEntityStream().readAllBytes();
-      String query = request.getUriInfo().getRequestUri().getRawQuery();
       answer =
           cluster
               .rest()
@@ -111,9 +118,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       byte[] body = request.getEntityStream().readAllBytes();
       answer = cluster.rest().answerFor(call(request, body), new LoggedIn(authentication.get()));
     } else if (cluster.rest().aboutNote(request.getUriInfo().getPath(false))) {
-      byte[] body = request.getEntityStream().readAllBytes();
-      request.setEntityStream(new ByteArrayInputStream(body));
-      answer = note(cluster, call(request, body));
+      answer = note(cluster, call(request, copyOfBody(request)));
     } else {
       cluster.rest().begins(request.getMethod(), request.getUriInfo().getPath(false));
     }
@@ -133,6 +138,12 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     }
   }
 
+  private static byte[] copyOfBody(ContainerRequestContext request) throws IOException {
+    byte[] body = request.getEntityStream().readAllBytes();
+    request.setEntityStream(new ByteArrayInputStream(body));
+    return body;
+  }
+
   /**
    * Returns whether the path has a segment {@code .} or {@code ..}. The REST service takes them as
    * they are, but others resolve them, and so would check another path than the one that is used.
@@ -146,9 +157,14 @@ public final class RestFilter extends AbstractContainerLifecycleListener
   /** Returns null when Zeppelin must handle the call on this server. */
   private ClusterRest.Answer note(Cluster cluster, ClusterRest.Call call) {
     ClusterRest.Answer elsewhere = cluster.caller() == null ? cluster.rest().forward(call) : null;
-    return elsewhere != null
-        ? elsewhere
-        : cluster.rest().refusal(call, new LoggedIn(authentication.get()));
+    if (elsewhere != null) {
+      return elsewhere;
+    }
+    ClusterRest.Answer refusal = cluster.rest().refusal(call, new LoggedIn(authentication.get()));
+    if (refusal == null) {
+      cluster.audit().admitted(call);
+    }
+    return refusal;
   }
 
   @Override
@@ -165,6 +181,9 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, unsaved.contentType());
     }
     int sent = cluster.rest().sentStatus(response.getStatus());
+    if (cluster.caller() == null) {
+      cluster.audit().answered(sent, isUnavailable(response));
+    }
     if (sent != response.getStatus()) {
       response.setStatus(sent);
     }
@@ -172,6 +191,15 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
     RestDispatcher.takeText(request, response);
+  }
+
+  /** The owner of a note has already replaced the status 503 in its answer. */
+  private static boolean isUnavailable(ContainerResponseContext response) {
+    return response.getStatus() == 503
+        || (response.getStatus() == 500
+            && response.getEntity() instanceof byte[]
+            && new String((byte[]) response.getEntity(), StandardCharsets.UTF_8)
+                .startsWith("{\"status\":\"SERVICE_UNAVAILABLE\""));
   }
 
   private ClusterRest.Call call(ContainerRequestContext request, byte[] body) {

@@ -122,7 +122,7 @@ public final class NoteRequests {
   /**
    * Splits a path as Zeppelin's REST API does: decoded, and without matrix parameters (after ";").
    */
-  static String[] parts(String path) {
+  public static String[] parts(String path) {
     int query = path.indexOf('?');
     String[] parts =
         Stream.of((query < 0 ? path : path.substring(0, query)).split("/"))
@@ -141,7 +141,7 @@ public final class NoteRequests {
   }
 
   /** Returns the first value of a query parameter. */
-  static Optional<String> parameter(String path, String name) {
+  public static Optional<String> parameter(String path, String name) {
     int query = path.indexOf('?');
     return query < 0
         ? Optional.empty()

@@ -114,7 +114,8 @@ final class ClusterMember implements FileImport.Member {
             logins::accepted,
             this::notebookServer,
             subscriptions,
-            () -> notices.current().map(Notices.Notice::text));
+            () -> notices.current().map(Notices.Notice::text),
+            gateways.audit().messages());
     this.recovery =
         new Recovery(
             interpreters.cluster(),
@@ -175,7 +176,8 @@ final class ClusterMember implements FileImport.Member {
             openNotes.requests(),
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
             subscriptions,
-            saves);
+            saves,
+            gateways.audit().messages());
     this.access =
         new MemberAccess(
             services,

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
+import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
@@ -86,6 +87,7 @@ public final class ClusterModule implements Cluster {
     if (joined.present().isPresent()) {
       return;
     }
+    gateways.audit().use(known);
     ClusterMember member =
         new ClusterMember(services, zeppelin, gateways, notebook, known, storage);
     if (gateways.storages().fenced(storage)) {
@@ -113,6 +115,11 @@ public final class ClusterModule implements Cluster {
       gateways.logins().messageHandled();
     }
     return own;
+  }
+
+  @Override
+  public void answers(Message message) {
+    gateways.audit().messages().answered(String.valueOf(message.op));
   }
 
   @Override
@@ -160,6 +167,11 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
+  public ClusterAudit audit() {
+    return gateways.audit();
+  }
+
+  @Override
   public ClusterLogins logins() {
     return gateways.logins();
   }
@@ -186,7 +198,11 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public boolean cronFires(JobExecutionContext context) {
-    return ScheduledNotes.fires(() -> joined.await().cron(), context);
+    boolean fires = ScheduledNotes.fires(() -> joined.await().cron(), context);
+    if (fires) {
+      gateways.audit().scheduledRun(context.getJobDetail().getKey().getName());
+    }
+    return fires;
   }
 
   @Override

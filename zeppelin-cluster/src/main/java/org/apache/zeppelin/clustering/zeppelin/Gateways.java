@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.web.Rights;
 import org.apache.zeppelin.clustering.web.StatusApi;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
+import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
 import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
@@ -75,6 +76,7 @@ final class Gateways implements AutoCloseable {
   private final ClientSessions clientSessions;
   private final RestGateway rest;
   private final LoginGateway logins;
+  private final AuditGateway audit;
 
   Gateways(ClusterServices services, ZeppelinRelease zeppelin, JoinedMember joined) {
     this.services = services;
@@ -97,6 +99,7 @@ final class Gateways implements AutoCloseable {
     this.rights =
         new NoteRights(
             !settings.zeppelin().getShiroPath().isBlank(), access, access.permissions()::service);
+    this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
     this.fence = new StorageFence(services.metadata());
     this.storages =
         new SharedStorages(
@@ -290,6 +293,10 @@ final class Gateways implements AutoCloseable {
 
   SharedStorages storages() {
     return storages;
+  }
+
+  AuditGateway audit() {
+    return audit;
   }
 
   RestGateway rest() {

@@ -129,7 +129,8 @@ final class MemberInterpreters implements AutoCloseable {
                 System::nanoTime),
             values,
             variables,
-            (noteId, certain) -> owners.get().otherOwner(noteId, certain));
+            (noteId, certain) -> owners.get().otherOwner(noteId, certain),
+            gateways.audit().log());
     this.provider =
         new InterpreterProcessProvider(
             cluster,

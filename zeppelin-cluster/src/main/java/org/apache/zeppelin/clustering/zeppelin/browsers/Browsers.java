@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
@@ -36,6 +37,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final Supplier<Optional<NotebookServer>> server;
   private final Subscriptions subscriptions;
   private final Supplier<Optional<String>> notice;
+  private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
 
@@ -54,12 +56,14 @@ public final class Browsers implements RemoteBrowser.Factory {
       Function<MessageHead, Optional<TicketContainer.Entry>> tickets,
       Supplier<Optional<NotebookServer>> server,
       Subscriptions subscriptions,
-      Supplier<Optional<String>> notice) {
+      Supplier<Optional<String>> notice,
+      MessageAudit audit) {
     this.zeppelin = zeppelin;
     this.tickets = tickets;
     this.server = server;
     this.subscriptions = subscriptions;
     this.notice = notice;
+    this.audit = audit;
   }
 
   boolean isRemote(NotebookSocket socket) {
@@ -185,6 +189,7 @@ public final class Browsers implements RemoteBrowser.Factory {
         socket,
         tickets,
         subscriptions,
+        audit,
         () -> {
           remoteBrowsers.remove(socket);
           subscriptions.left(socket);

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Right;
@@ -75,15 +76,19 @@ public final class MessageGate {
    * Checks an operation on folders and locks the tree of notes for the calling thread. After a
    * normal return, the caller must call {@link #folderChanged} to unlock it.
    *
+   * @return the ids of the notes in the folders
    * @throws NotPermittedException if a note in the folders belongs to another user
    * @throws IOException if the tree cannot be changed now
    */
-  void admitFolderChange(FolderChange change, TicketContainer.Entry user) throws IOException {
+  List<String> admitFolderChange(FolderChange change, TicketContainer.Entry user)
+      throws IOException {
     tree.begin();
     boolean admitted = false;
     try {
-      rights.requireOwner(change.touched(notes.getNotesInfo()), names(user));
+      List<String> touched = change.touched(notes.getNotesInfo());
+      rights.requireOwner(touched, names(user));
       admitted = true;
+      return touched;
     } finally {
       if (!admitted) {
         tree.end();

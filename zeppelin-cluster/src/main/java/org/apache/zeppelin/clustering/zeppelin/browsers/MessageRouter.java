@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
+import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.BrowserCall;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
@@ -35,6 +37,7 @@ public final class MessageRouter {
   private final MessageGate gate;
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
+  private final MessageAudit audit;
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
@@ -47,7 +50,8 @@ public final class MessageRouter {
       UserRequests requests,
       MessageGate gate,
       Subscriptions subscriptions,
-      RequestSaves saves) {
+      RequestSaves saves,
+      MessageAudit audit) {
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
@@ -55,6 +59,7 @@ public final class MessageRouter {
     this.gate = gate;
     this.subscriptions = subscriptions;
     this.saves = saves;
+    this.audit = audit;
   }
 
   /**
@@ -69,6 +74,7 @@ public final class MessageRouter {
     }
     Optional<String> own = admitted(receiver, socket, text);
     if (own.isEmpty()) {
+      audit.discard();
       saves.discard();
       browsers.handled(requests, socket);
     }
@@ -87,6 +93,8 @@ public final class MessageRouter {
       Optional<TicketContainer.Entry> sender =
           browsers.isRemote(socket) ? passedOn(head) : tickets.apply(head);
       if (sender.isEmpty()) {
+        audit.notLoggedIn(
+            head.operation(), head.principal().orElse(null), head.data("noteId").orElse(null));
         // Zeppelin refuses and logs the message itself.
         return Optional.of(BrowserMessage.withoutTicket(text, head));
       }
@@ -95,12 +103,14 @@ public final class MessageRouter {
         // Zeppelin reports the unknown operation.
         return Optional.of(message.forZeppelin());
       }
+      audit.begin(head.operation(), sender.get().getPrincipal(), text);
       if (subscriptions.spoke(socket, sender.get().getPrincipal())) {
         browsers.arrived(socket);
       }
       return admit(message);
     } catch (IOException | RuntimeException e) {
       requests.handled();
+      audit.end(e instanceof NotPermittedException ? Outcome.REFUSED : Outcome.FAILED);
       refuse(socket, e);
       return Optional.empty();
     }
@@ -136,13 +146,19 @@ public final class MessageRouter {
     if (routing == Routing.FOLDER) {
       // Before the lock of the tree: if this fails, nobody would unlock it.
       String text = message.forZeppelin();
-      gate.admitFolderChange(folders(operation, message.text), message.sender);
+      audit.about(gate.admitFolderChange(folders(operation, message.text), message.sender));
       return Optional.of(text);
     }
     if (!browsers.isRemote(message.socket) && forward(operation, message)) {
       return Optional.empty();
     }
-    String noteId = noteId(message.head, routing, message.viewedHere());
+    String viewed = message.viewedHere();
+    String noteId = noteId(message.head, routing, viewed);
+    audit.about(noteId);
+    if ((routing == Routing.VIEWED ? viewed : noteId) == null) {
+      // Zeppelin does not execute the operations of the audit log then, and may report no error.
+      audit.outcome(Outcome.FAILED);
+    }
     if (noteId == null) {
       // Zeppelin reports the missing note.
       return Optional.of(message.forZeppelin());
@@ -178,14 +194,12 @@ public final class MessageRouter {
       message.receiver.getConnectionManager().addUserConnection(user, message.socket);
     }
     Routing routing = operation.routing();
+    String noteId = noteId(message.head, routing, browser.viewedHere());
+    audit.forwarding(noteId);
     return requests.forward(
         browser,
         new BrowserCall(
-            noteId(message.head, routing, browser.viewedHere()),
-            routing == Routing.VIEWED,
-            operation.opensNote(),
-            user,
-            message.text));
+            noteId, routing == Routing.VIEWED, operation.opensNote(), user, message.text));
   }
 
   /**
@@ -226,6 +240,7 @@ public final class MessageRouter {
       save(socket);
     } finally {
       release(socket, text);
+      audit.end();
     }
   }
 
@@ -233,11 +248,14 @@ public final class MessageRouter {
     if (saves.hasFailed()) {
       // Zeppelin has reported the failure, and another attempt would take as long.
       saves.discard();
+      audit.outcome(Outcome.UNKNOWN);
       return;
     }
     try {
       saves.complete(sentence -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
     } catch (IOException e) {
+      // The save is repeated later.
+      audit.outcome(Outcome.UNKNOWN);
       refuse(socket, e);
     }
   }

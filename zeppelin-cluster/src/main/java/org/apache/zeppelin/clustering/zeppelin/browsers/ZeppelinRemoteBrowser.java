@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
+import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.BrowserCall;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
@@ -23,6 +25,7 @@ final class ZeppelinRemoteBrowser implements RemoteBrowser {
   private final NotebookSocket socket;
   private final Function<MessageHead, Optional<TicketContainer.Entry>> tickets;
   private final Subscriptions subscriptions;
+  private final MessageAudit audit;
   private final Runnable closed;
 
   /**
@@ -34,11 +37,13 @@ final class ZeppelinRemoteBrowser implements RemoteBrowser {
       NotebookSocket socket,
       Function<MessageHead, Optional<TicketContainer.Entry>> tickets,
       Subscriptions subscriptions,
+      MessageAudit audit,
       Runnable closed) {
     this.server = server;
     this.socket = socket;
     this.tickets = tickets;
     this.subscriptions = subscriptions;
+    this.audit = audit;
     this.closed = closed;
   }
 
@@ -47,17 +52,21 @@ final class ZeppelinRemoteBrowser implements RemoteBrowser {
     MessageHead head = MessageHead.of(call.text());
     Optional<TicketContainer.Entry> sender =
         tickets.apply(head).filter(entry -> entry.getPrincipal().equals(call.user()));
+    String noteId = call.noteId().orElse(null);
     if (sender.isEmpty()) {
       // The user has logged out since the browser's server checked the ticket.
+      audit.notLoggedIn(head.operation(), call.user(), noteId);
       return;
     }
-    String noteId = call.noteId().orElse(null);
     subscriptions.spoke(socket, call.user());
     if (call.aboutViewed() && viewed().filter(v -> v.equals(noteId)).isEmpty()) {
       // The browser opened the note while another server owned it.
       try {
         subscriptions.subscribe(socket, noteId);
       } catch (NotPermittedException e) {
+        audit.begin(head.operation(), call.user(), call.text());
+        audit.about(noteId);
+        audit.end(Outcome.REFUSED);
         ZeppelinBrowser.send(socket, BrowserMessage.denied(e.getMessage()));
         return;
       }

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.audit.AuditLine;
+import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
+import org.apache.zeppelin.clustering.audit.AuditLog;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
@@ -16,6 +19,7 @@ import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
+import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
 import org.apache.zeppelin.interpreter.thrift.WebUrlInfo;
 import org.apache.zeppelin.resource.ResourceId;
 import org.slf4j.Logger;
@@ -29,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class EventGateway {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(EventGateway.class);
+  private static final String RUN = "runParagraphs";
   private static final String WEB_URL = "sendWebUrl";
   private static final String REGISTER = "registerInterpreterProcess";
   private static final String UNREGISTER = "unRegisterInterpreterProcess";
@@ -37,7 +42,7 @@ public final class EventGateway {
 
   /** Methods that read or change a note, which only its owner may do. */
   private static final Set<String> OF_OWNER =
-      Set.of("runParagraphs", "getParagraphList", "updateParagraphConfig");
+      Set.of(RUN, "getParagraphList", "updateParagraphConfig");
 
   private final InterpreterCluster cluster;
   private final EventCalls calls;
@@ -46,6 +51,7 @@ public final class EventGateway {
   private final SharedValues values;
   private final AngularVariables variables;
   private final Owners owners;
+  private final AuditLog audit;
   private final ThreadLocal<Relayed> relayed = new ThreadLocal<>();
 
   public EventGateway(
@@ -54,7 +60,8 @@ public final class EventGateway {
       EventGuard guard,
       SharedValues values,
       AngularVariables variables,
-      Owners owners) {
+      Owners owners,
+      AuditLog audit) {
     this.cluster = cluster;
     this.calls = new EventCalls(cluster);
     this.eventServer = eventServer;
@@ -62,6 +69,7 @@ public final class EventGateway {
     this.values = values;
     this.variables = variables;
     this.owners = owners;
+    this.audit = audit;
   }
 
   /** Finds the owner of a note. */
@@ -114,6 +122,12 @@ public final class EventGateway {
     }
     Optional<String> target =
         relay == null && address.isPresent() ? target(method, address.get()) : Optional.empty();
+    boolean checkedThere =
+        target.isPresent() && verdict.refusal().isPresent() && !verdict.caller().groups().isEmpty();
+    if (method.equals(RUN) && !checkedThere && audit.isOn()) {
+      runAndLog((RunParagraphsEvent) arguments[0], verdict, target);
+      return new Object[] {null};
+    }
     if (target.isEmpty()) {
       require(method, verdict);
       Optional<Object> value = value(method, verdict.caller(), arguments);
@@ -130,6 +144,45 @@ public final class EventGateway {
     }
     String about = "note " + address.get().noteId();
     return new Object[] {calls.call(target.get(), about, method, arguments, unchecked)};
+  }
+
+  /**
+   * Executes {@code z.run} or {@code z.runNote}. The server that checks the call writes its line in
+   * the audit log, because only that server has the user.
+   */
+  private void runAndLog(RunParagraphsEvent run, Verdict verdict, Optional<String> owner)
+      throws TException {
+    Optional<String> user =
+        Optional.ofNullable(run.getCurParagraphId())
+            .flatMap(current -> guard.userOf(verdict.caller(), current));
+    boolean byId = run.getParagraphIdsSize() > 0;
+    boolean byIndex = run.getParagraphIndicesSize() > 0;
+    AuditLine line =
+        audit
+            .begin(byId || byIndex ? "paragraph.run" : "note.run", user.orElse(null))
+            .with("request", "z.run")
+            .with("note", run.getNoteId())
+            .with("paragraphs", byId ? run.getParagraphIds() : null)
+            .with("indexes", byIndex ? run.getParagraphIndices() : null)
+            .with("caller", run.getCurParagraphId())
+            .with("process", verdict.caller());
+    Outcome outcome = Outcome.REFUSED;
+    try {
+      require(RUN, verdict);
+      outcome = Outcome.FAILED;
+      if (owner.isPresent()) {
+        calls.call(owner.get(), "note " + run.getNoteId(), RUN, new Object[] {run}, Set.of());
+      } else {
+        asChecked(() -> eventServer.runParagraphs(run));
+      }
+      outcome = Outcome.ACCEPTED;
+    } catch (TException e) {
+      // This is the cause if the owner did not answer.
+      outcome = e.getCause() instanceof IOException ? Outcome.UNKNOWN : outcome;
+      throw e;
+    } finally {
+      audit.write(line, outcome);
+    }
   }
 
   /**
@@ -219,11 +272,20 @@ public final class EventGateway {
     if (!variables.prepare(method, arguments)) {
       return null;
     }
+    asChecked(() -> eventServer.addAngularObject((String) arguments[0], (String) arguments[1]));
+    return new Object[] {null};
+  }
+
+  private interface OwnCall {
+    void make() throws TException;
+  }
+
+  /** Calls this server's event server without another check. */
+  private void asChecked(OwnCall call) throws TException {
     Relayed before = relayed.get();
     relayed.set(new Relayed(Set.of()));
     try {
-      eventServer.addAngularObject((String) arguments[0], (String) arguments[1]);
-      return new Object[] {null};
+      call.make();
     } finally {
       relayed.set(before);
     }

@@ -119,6 +119,11 @@ public final class EventGuard {
     return rules.shares(caller, interpreterGroupId);
   }
 
+  /** The user for whom the caller runs the paragraph. */
+  Optional<String> userOf(EventCaller caller, String paragraphId) {
+    return rules.userOf(caller, paragraphId);
+  }
+
   /** The caller of a call, and whether the call is refused. Immutable. */
   static final class Verdict {
     private final EventCaller caller;

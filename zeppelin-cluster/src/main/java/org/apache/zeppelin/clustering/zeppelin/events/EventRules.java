@@ -183,15 +183,19 @@ final class EventRules {
     if (ran(caller, note, current)) {
       return Optional.empty();
     }
-    Optional<String> user =
-        caller.groups().stream()
-            .flatMap(group -> facts.userOf(group, current).stream())
-            .findFirst();
+    Optional<String> user = userOf(caller, current);
     if (user.isEmpty()) {
       return Optional.of("paragraph " + current + " does not run in the process of the caller");
     }
     return when(
         !facts.mayRun(user.get(), note), "user " + user.get() + " may not run note " + note);
+  }
+
+  /** The user for whom the caller runs the paragraph. */
+  Optional<String> userOf(EventCaller caller, String paragraphId) {
+    return caller.groups().stream()
+        .flatMap(group -> facts.userOf(group, paragraphId).stream())
+        .findFirst();
   }
 
   /** Checks only the user's name. Zeppelin then checks whether the user may read the note. */

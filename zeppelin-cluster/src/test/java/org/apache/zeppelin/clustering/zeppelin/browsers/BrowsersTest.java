@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
@@ -40,7 +41,8 @@ public class BrowsersTest {
           head -> Optional.empty(),
           () -> Optional.of(server),
           subscriptions,
-          () -> notice);
+          () -> notice,
+          mock(MessageAudit.class));
 
   /** Jetty reports the end of a connection on another thread than the last message. */
   @Test

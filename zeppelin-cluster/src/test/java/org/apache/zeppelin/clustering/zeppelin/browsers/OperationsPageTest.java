@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.ws.rs.HttpMethod;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.audit.AuditRule;
 import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.common.Message;
@@ -77,6 +78,13 @@ public class OperationsPageTest {
           Operation.of(operation).map(OperationsPageTest::words));
     }
     assertTrue(handled.keySet().toString(), operations().containsAll(handled.keySet()));
+  }
+
+  @Test
+  public void everyOperationHasARuleForTheAuditLog() {
+    Set<String> undecided = new TreeSet<>(handled.keySet());
+    undecided.removeIf(AuditRule::isDecided);
+    assertEquals("Add these operations to AuditRule", Set.of(), undecided);
   }
 
   @Test

@@ -29,6 +29,7 @@ import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TMemoryInputTransport;
+import org.apache.zeppelin.clustering.audit.RecordedAudit;
 import org.apache.zeppelin.clustering.interpreters.EventRelay;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
@@ -71,6 +72,7 @@ public class EventGatewayTest {
   private final EventGateway.Owners owners = mock(EventGateway.Owners.class);
   private final Launches launches = new Launches();
   private final InterpreterSettingManager settings = mock(InterpreterSettingManager.class);
+  private final RecordedAudit audit = new RecordedAudit();
   private final EventGateway gateway =
       new EventGateway(
           cluster,
@@ -87,7 +89,8 @@ public class EventGatewayTest {
               System::nanoTime),
           values,
           variables,
-          owners);
+          owners,
+          audit.log());
 
   @Before
   public void noteOfAnotherServer() throws Exception {
@@ -98,6 +101,7 @@ public class EventGatewayTest {
     byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
     when(relay.deliver(any(), any(), any(), any())).thenReturn(answer);
     calls(EventCaller.certainly("md"));
+    audit.turn(false);
   }
 
   private void calls(EventCaller caller) throws Exception {
@@ -232,6 +236,34 @@ public class EventGatewayTest {
     when(owners.other("closed", false)).thenReturn(Optional.of("owner"));
     gateway.forward("runParagraphs", of(run));
     verify(relay).deliver(eq("owner"), anyString(), any(), eq(Set.of()));
+  }
+
+  @Test
+  public void theServerThatChecksARunWritesItsLineInTheAuditLog() throws Exception {
+    audit.turn(true);
+    RunParagraphsEvent run = new RunParagraphsEvent("N", List.of("q"), List.of(), "p");
+    when(runs.userOf("md", "p")).thenReturn(Optional.of("ann"));
+    when(owners.other(eq("N"), anyBoolean())).thenReturn(Optional.empty());
+    assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", of(run)));
+    verify(server, never()).runParagraphs(run);
+
+    when(runs.ran("md", "N", "p")).thenReturn(true);
+    assertNotNull(gateway.forward("runParagraphs", of(run)));
+    verify(server).runParagraphs(run);
+
+    when(owners.other("N", false)).thenReturn(Optional.of("owner"));
+    when(relay.deliver(any(), any(), any(), any())).thenThrow(new IOException("no answer"));
+    assertThrows(TException.class, () -> gateway.forward("runParagraphs", of(run)));
+
+    // The owner checks this call.
+    when(runs.ran("md", "N", "p")).thenReturn(false);
+    assertThrows(TException.class, () -> gateway.forward("runParagraphs", of(run)));
+    assertEquals(
+        List.of(
+            "ann paragraph.run refused z.run N [q] p md /a",
+            "ann paragraph.run accepted z.run N [q] p md /a",
+            "ann paragraph.run unknown z.run N [q] p md /a"),
+        audit.take());
   }
 
   private static Object[] of(Object argument) {

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.audit;
+
+import static org.junit.Assert.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.Test;
+
+/** The lines of HTTP requests, for each way through Shiro and the REST API. */
+public class CallAuditTest {
+
+  private final RecordedAudit audit = new RecordedAudit();
+
+  private CallAudit begin(String method, String path) {
+    return new CallAudit(audit.log(), method, path, null, "anonymous");
+  }
+
+  private CallAudit passed(String method, String path, String body) throws IOException {
+    CallAudit call = begin(method, path);
+    call.passed(path, "ann", () -> body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    return call;
+  }
+
+  private void assertLines(String... lines) {
+    assertEquals(List.of(lines), audit.take());
+  }
+
+  @Test
+  public void aCallHasOneLineWithThePathThatItsNoteHad() throws IOException {
+    CallAudit call = passed("DELETE", "/notebook/%4E;JSESSIONID=secret?code=secret", "");
+    audit.paths.clear();
+    call.answered(200, false);
+    call.answered(500, false);
+    assertLines("ann note.remove ok DELETE notebook/N N /a 200");
+  }
+
+  @Test
+  public void theAnswerDecidesTheOutcome() throws IOException {
+    for (int status : List.of(200, 403, 404, 409, 500)) {
+      passed("POST", "notebook/job/N", "").answered(status, false);
+    }
+    passed("POST", "notebook/job/N", "").answered(500, true);
+    passed("GET", "cluster/servers/s/log", "").answered(500, true);
+    assertLines(
+        "ann note.run accepted POST notebook/job/N N /a 200",
+        "ann note.run refused POST notebook/job/N N /a 403",
+        "ann note.run failed POST notebook/job/N N /a 404",
+        "ann note.run refused POST notebook/job/N N /a 409",
+        "ann note.run failed POST notebook/job/N N /a 500",
+        "ann note.run unknown POST notebook/job/N N /a 500",
+        "ann log.read failed GET cluster/servers/s/log 500");
+  }
+
+  @Test
+  public void readsAndEditsAreLoggedOnlyIfRefused() throws IOException {
+    for (int status : List.of(200, 404, 403)) {
+      passed("GET", "notebook/N", "").answered(status, false);
+      passed("PUT", "notebook/N/paragraph/P", "{'text':'secret'}").answered(status, false);
+    }
+    assertLines(
+        "ann request refused GET notebook/N N /a 403",
+        "ann request refused PUT notebook/N/paragraph/P N /a 403");
+  }
+
+  @Test
+  public void onlyTheNamedFieldsOfABodyAreLogged() throws IOException {
+    for (String body :
+        List.of(
+            "{'entity':'db','username':'secret','password':'secret'}",
+            "{'entity':{'password':'secret'}}",
+            "{'entity':['db',{'password':'secret'},null]}",
+            "['secret']",
+            "{'entity':'\\uXYZ",
+            "[".repeat(100_000),
+            "")) {
+      passed("PUT", "credential", body).answered(200, false);
+    }
+    String bare = "ann credential.set ok PUT credential 200";
+    assertLines(
+        "ann credential.set ok PUT credential db 200",
+        bare,
+        "ann credential.set ok PUT credential [db] 200",
+        bare,
+        bare,
+        bare,
+        bare);
+  }
+
+  @Test
+  public void aChangeOfTheClusterNamesItsNote() throws IOException {
+    passed("DELETE", "cluster/runs/N/7", "").answered(200, false);
+    passed("POST", "cluster/runs/N", "").answered(200, false);
+    passed("POST", "cluster/later/N", "{'text':'secret'}").answered(200, false);
+    assertLines(
+        "ann note.cancel ok DELETE cluster/runs/N/7 N /a 200",
+        "ann note.run accepted POST cluster/runs/N N /a 200",
+        "ann cluster.change ok POST cluster/later/N N /a 200");
+  }
+
+  @Test
+  public void theOwnerLogsACallThatWaitsForItsRun() throws IOException {
+    for (String path : List.of("notebook/run/N/P", "notebook/job/N?blocking=true")) {
+      begin("POST", path).admitted((note, paragraph) -> note.equals("N") && paragraph == null);
+      for (int status : List.of(200, 404, 500)) {
+        passed("POST", path, "").answered(status, false);
+      }
+    }
+    begin("POST", "notebook/job/N").admitted((note, paragraph) -> true);
+    assertLines(
+        "anonymous paragraph.run failed POST notebook/run/N/P P N /a",
+        "anonymous note.run accepted POST notebook/job/N N /a");
+
+    passed("POST", "notebook/run/N/P?sessionId=S", "").answered(403, false);
+    assertLines("ann paragraph.run refused POST notebook/run/N/P P N S /a 403");
+  }
+
+  @Test
+  public void aLoginWhoseSessionIsNotStoredHasFailed() throws IOException {
+    CallAudit call = passed("POST", "login", "");
+    call.loggedIn("ann");
+    call.answered(503, true);
+    assertLines("ann login failed POST login");
+  }
+
+  @Test
+  public void shirosAnswerIsARefusalUnlessALoginExplainsIt() {
+    begin("GET", "notebook").answered(302, false);
+    begin("GET", "callback?code=secret").answered(500, false);
+    assertLines(
+        "anonymous request refused GET notebook 302", "anonymous request failed GET callback 500");
+
+    CallAudit callback = begin("GET", "callback?code=secret");
+    callback.loggedIn("ann");
+    callback.answered(302, false);
+    CallAudit wrong = begin("GET", "notebook");
+    wrong.loginRefused("ann", "Wrong");
+    wrong.answered(401, false);
+    assertLines("ann login ok GET callback", "ann login refused GET notebook Wrong");
+
+    CallAudit withoutRole = begin("DELETE", "credential");
+    withoutRole.loggedIn("bob");
+    withoutRole.answered(401, false);
+    assertLines(
+        "bob login ok DELETE credential", "bob credential.remove refused DELETE credential 401");
+  }
+}
