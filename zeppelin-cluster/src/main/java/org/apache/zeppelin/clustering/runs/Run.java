@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.util.List;
+
+/**
+ * The record of one run of a whole note. Immutable; no value is null. Times are milliseconds since
+ * 1970 by the clock of the server that wrote them.
+ */
+public final class Run {
+  /** What started a run. */
+  public enum Trigger {
+    BROWSER,
+    /** Zeppelin's REST API. */
+    REST,
+    SCHEDULE,
+    /** {@code z.runNote} in a paragraph. */
+    PARAGRAPH,
+    /** {@link Runs#start}. */
+    CLUSTER
+  }
+
+  /** How a run has ended. */
+  public enum Outcome {
+    /** The run has not ended. */
+    RUNNING,
+    SUCCEEDED,
+    FAILED,
+    CANCELLED,
+    /** The schedule was due while the note was still running. */
+    SKIPPED,
+    /** The schedule was due while no majority of servers was reachable. */
+    MISSED
+  }
+
+  private final String id;
+  private final String noteId;
+  private final String user;
+  private final Trigger trigger;
+  private final long dueMillis;
+  private final long startMillis;
+  private final long endMillis;
+  private final String server;
+  private final List<String> continuedOn;
+  private final int position;
+  private final int count;
+  private final Outcome outcome;
+  private final String failedParagraph;
+  private final String error;
+  private final int attempt;
+
+  private Run(Builder builder) {
+    this.id = builder.id;
+    this.noteId = builder.noteId;
+    this.user = builder.user;
+    this.trigger = builder.trigger;
+    this.dueMillis = builder.dueMillis;
+    this.startMillis = builder.startMillis;
+    this.endMillis = builder.endMillis;
+    this.server = builder.server;
+    this.continuedOn = builder.continuedOn;
+    this.position = builder.position;
+    this.count = builder.count;
+    this.outcome = builder.outcome;
+    this.failedParagraph = builder.failedParagraph;
+    this.error = builder.error;
+    this.attempt = builder.attempt;
+  }
+
+  public static Builder builder(String id, String noteId) {
+    return new Builder(id, noteId);
+  }
+
+  /** Returns a builder with the values of this run. */
+  public Builder toBuilder() {
+    return new Builder(id, noteId)
+        .user(user)
+        .trigger(trigger)
+        .dueMillis(dueMillis)
+        .startMillis(startMillis)
+        .endMillis(endMillis)
+        .server(server)
+        .continuedOn(continuedOn)
+        .position(position)
+        .count(count)
+        .outcome(outcome)
+        .failedParagraph(failedParagraph)
+        .error(error)
+        .attempt(attempt);
+  }
+
+  /** Unique in the cluster; letters and digits. */
+  public String id() {
+    return id;
+  }
+
+  public String noteId() {
+    return noteId;
+  }
+
+  /** The user as whom the paragraphs run. */
+  public String user() {
+    return user;
+  }
+
+  public Trigger trigger() {
+    return trigger;
+  }
+
+  /** The scheduled time; without a schedule, the time of the request. */
+  public long dueMillis() {
+    return dueMillis;
+  }
+
+  /** 0 if the run was skipped or missed. */
+  public long startMillis() {
+    return startMillis;
+  }
+
+  /** 0 while the run is running. */
+  public long endMillis() {
+    return endMillis;
+  }
+
+  /** The server that started the run, or that recorded a skipped or missed one. */
+  public String server() {
+    return server;
+  }
+
+  /** The servers that continued the run, in order. The last one runs it, or has ended it. */
+  public List<String> continuedOn() {
+    return continuedOn;
+  }
+
+  /** The number of paragraphs that are done or were left out: 0 to {@link #count}. */
+  public int position() {
+    return position;
+  }
+
+  /** The number of paragraphs of the run. */
+  public int count() {
+    return count;
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  /** The id of the paragraph at which the run failed; empty if there is none. */
+  public String failedParagraph() {
+    return failedParagraph;
+  }
+
+  /** The first line of the error, or why the run did not start; empty if neither. Users' text. */
+  public String error() {
+    return error;
+  }
+
+  /** 1, or more if the run was started again from its top after the loss of a machine. */
+  public int attempt() {
+    return attempt;
+  }
+
+  @Override
+  public String toString() {
+    return "run=" + id + " note=" + noteId + " position=" + position + " outcome=" + outcome;
+  }
+
+  /** Collects the values of a run. For one thread. */
+  public static final class Builder {
+    private final String id;
+    private final String noteId;
+    private String user = "";
+    private Trigger trigger = Trigger.REST;
+    private long dueMillis;
+    private long startMillis;
+    private long endMillis;
+    private String server = "";
+    private List<String> continuedOn = List.of();
+    private int position;
+    private int count;
+    private Outcome outcome = Outcome.RUNNING;
+    private String failedParagraph = "";
+    private String error = "";
+    private int attempt = 1;
+
+    private Builder(String id, String noteId) {
+      this.id = id;
+      this.noteId = noteId;
+    }
+
+    public Builder user(String value) {
+      user = value;
+      return this;
+    }
+
+    public Builder trigger(Trigger value) {
+      trigger = value;
+      return this;
+    }
+
+    public Builder dueMillis(long value) {
+      dueMillis = value;
+      return this;
+    }
+
+    public Builder startMillis(long value) {
+      startMillis = value;
+      return this;
+    }
+
+    public Builder endMillis(long value) {
+      endMillis = value;
+      return this;
+    }
+
+    public Builder server(String value) {
+      server = value;
+      return this;
+    }
+
+    public Builder continuedOn(List<String> value) {
+      continuedOn = List.copyOf(value);
+      return this;
+    }
+
+    public Builder position(int value) {
+      position = value;
+      return this;
+    }
+
+    public Builder count(int value) {
+      count = value;
+      return this;
+    }
+
+    public Builder outcome(Outcome value) {
+      outcome = value;
+      return this;
+    }
+
+    public Builder failedParagraph(String value) {
+      failedParagraph = value;
+      return this;
+    }
+
+    public Builder error(String value) {
+      error = value;
+      return this;
+    }
+
+    public Builder attempt(int value) {
+      attempt = value;
+      return this;
+    }
+
+    public Run build() {
+      return new Run(this);
+    }
+  }
+}

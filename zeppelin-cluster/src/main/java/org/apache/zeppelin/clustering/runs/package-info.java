@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Runs of whole notes as state of the cluster, and their outcomes.
+ *
+ * <p>{@link org.apache.zeppelin.clustering.runs.Runs} is the interface for pages and commands.
+ */
+package org.apache.zeppelin.clustering.runs;
