@@ -400,6 +400,20 @@
       note runs it. Then they ask the owner to run it.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.runs.history.count</name>
+    <value>20</value>
+    <description>How many ended runs of each note the cluster keeps, including skipped and missed
+      ones. Every server has them in memory, with about 1 KB for each.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.parameters.max.bytes</name>
+    <value>65536</value>
+    <description>Largest size, in bytes of JSON, of the parameters of a run of a whole note that are
+      written to the Raft log, together with the form values that they replace. A run with larger
+      parameters fails if its note moves to another server. With 0, no parameters are written.
+      They are encrypted if zeppelin.credentials.encryptKey is set.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.election.timeout.min.ms</name>
     <value>600</value>
     <description>Minimum time without a heartbeat from the leader, in milliseconds, after which a

@@ -84,15 +84,10 @@ public interface Cluster {
   void schedulerStarted(Scheduler scheduler);
 
   /**
-   * Called when the schedule of a note is due on this server.
-   *
-   * @return true when the calling thread must run the note and then call {@link #cronEnded};
-   *     otherwise the result in the context is set to skipped
+   * Called instead of Zeppelin's job when the schedule of a note is due on this server. Runs the note
+   * if this server must do that, and sets the result in the context.
    */
-  boolean cronFires(JobExecutionContext context);
-
-  /** Called when the calling thread has run the note, with or without success. */
-  void cronEnded(JobExecutionContext context);
+  void cronFires(JobExecutionContext context);
 
   /**
    * Called when Zeppelin has set the schedule of a note on this server.

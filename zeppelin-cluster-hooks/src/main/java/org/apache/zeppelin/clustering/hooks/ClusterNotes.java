@@ -17,8 +17,7 @@ public interface ClusterNotes {
   /** False while something runs in this server's copy of the note. */
   boolean mayReload(String noteId);
 
-  /** Saves the note a moment later, after a change outside a request. Does not block. */
-  void changed(String noteId);
+  
 
   /** Whether this server's list has the note. */
   boolean isListed(String noteId);

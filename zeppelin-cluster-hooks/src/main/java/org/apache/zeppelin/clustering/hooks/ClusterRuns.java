@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -15,11 +18,42 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.service.ServiceCallback;
+import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Calls from the hooks about runs of paragraphs. Any thread may call. */
 @TouchesZeppelin("name what woven code passes on about runs")
 public interface ClusterRuns {
+
+  /** Runs a whole note instead of Zeppelin's {@code Note.runAll}. */
+  void runAll(
+      Note note,
+      AuthenticationInfo user,
+      boolean blocking,
+      boolean isolated,
+      Map<String, Object> parameters)
+      throws IOException;
+
+  /**
+   * Runs a whole note for a browser, instead of Zeppelin.
+   *
+   * @param paragraphs null to run the saved ones
+   * @return false if the run has stopped early; null if Zeppelin must refuse the request
+   */
+  Boolean runPage(
+      String noteId,
+      List<Map<String, Object>> paragraphs,
+      ServiceContext context,
+      ServiceCallback<Paragraph> callback)
+      throws IOException;
+
+  /**
+   * Starts the run of a whole note that a paragraph has requested.
+   *
+   * @return false if Zeppelin must handle the request
+   */
+  boolean runCalled(String noteId, String caller) throws IOException;
 
   /** Called when the calling thread starts to run the paragraph. */
   void begins(Paragraph paragraph);

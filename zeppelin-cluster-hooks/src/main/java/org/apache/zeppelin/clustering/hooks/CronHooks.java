@@ -52,16 +52,10 @@ final class CronHooks {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) JobExecutionContext context) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && !cluster.cronFires(context);
-    }
-
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(
-        @Advice.Enter boolean skipped, @Advice.Argument(0) JobExecutionContext context) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null && !skipped) {
-        cluster.cronEnded(context);
+      if (cluster != null) {
+        cluster.cronFires(context);
       }
+      return cluster != null;
     }
   }
 

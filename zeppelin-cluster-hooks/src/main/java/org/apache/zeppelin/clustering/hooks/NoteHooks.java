@@ -46,11 +46,25 @@ final class NoteHooks {
             .returning("org.apache.zeppelin.interpreter.InterpreterResult")
             .advice("NotebookHooks$Run"));
     hooks.add(
-        Hook.forPurpose("save the values of forms again after a run with parameters")
-            .whereThere()
+        Hook.forPurpose("run a whole note as state of the cluster (REST)")
             .in("notebook.Note")
-            .method("runAllSync", SUBJECT, "boolean", "java.util.Map")
+            .method("runAll", SUBJECT, "boolean", "boolean", "java.util.Map")
             .advice("NotebookHooks$RunAll"));
+    hooks.add(
+        Hook.forPurpose("run a whole note as state of the cluster (browser)")
+            .in("service.NotebookService")
+            .method(
+                "runAllParagraphs",
+                STRING,
+                "java.util.List",
+                "org.apache.zeppelin.service.ServiceContext",
+                "org.apache.zeppelin.service.ServiceCallback")
+            .advice("NotebookHooks$RunPage"));
+    hooks.add(
+        Hook.forPurpose("run a whole note as state of the cluster (z.runNote)")
+            .in("socket.NotebookServer")
+            .method("runParagraphs", STRING, "java.util.List", "java.util.List", STRING)
+            .advice("NotebookHooks$RunCalled"));
     hooks.add(
         Hook.forPurpose("keep the final status of a run when its process still reports RUNNING")
             .in("scheduler.RemoteScheduler$JobRunner")

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -13,6 +14,8 @@ import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.service.ServiceCallback;
+import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Advice for {@code Notebook}, {@code NoteManager} and {@code Paragraph}: notes and their runs. */
@@ -109,19 +112,65 @@ final class NotebookHooks {
     }
   }
 
-  /**
-   * Zeppelin replaces the values of a paragraph's forms with the parameters of the run, saves the
-   * note, and restores the values only in memory.
-   */
   static final class RunAll {
     private RunAll() {}
 
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.This Note note, @Advice.Argument(2) Map<String, Object> parameters) {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.This Note note,
+        @Advice.Argument(0) AuthenticationInfo user,
+        @Advice.Argument(1) boolean blocking,
+        @Advice.Argument(2) boolean isolated,
+        @Advice.Argument(3) Map<String, Object> parameters)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null && parameters != null && !parameters.isEmpty()) {
-        cluster.notes().changed(note.getId());
+      // Zeppelin refuses a running note itself.
+      if (cluster == null || note.isRunning()) {
+        return false;
       }
+      cluster.runs().runAll(note, user, blocking, isolated, parameters);
+      return true;
+    }
+  }
+
+  static final class RunPage {
+    private RunPage() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static Boolean enter(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) List<Map<String, Object>> paragraphs,
+        @Advice.Argument(2) ServiceContext context,
+        @Advice.Argument(3) ServiceCallback<Paragraph> callback)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().runPage(noteId, paragraphs, context, callback);
+    }
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter Boolean result, @Advice.Return(readOnly = false) boolean completed) {
+      if (result != null) {
+        completed = result;
+      }
+    }
+  }
+
+  static final class RunCalled {
+    private RunCalled() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) List<Integer> indices,
+        @Advice.Argument(2) List<String> paragraphIds,
+        @Advice.Argument(3) String caller)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null
+          && indices.isEmpty()
+          && paragraphIds.isEmpty()
+          && cluster.runs().runCalled(noteId, caller);
     }
   }
 

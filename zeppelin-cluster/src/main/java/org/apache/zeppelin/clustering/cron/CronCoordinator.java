@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * time, they ask the owner of the note.
  *
  * <p>When a server is lost, the next owner runs firings that were taken but not begun. It does not
- * repeat runs that had begun.
+ * start runs again that had begun: the package {@code runs} continues them.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Thread safe.
  */
@@ -103,6 +103,11 @@ public final class CronCoordinator implements AutoCloseable {
    */
   public boolean onFiring(String noteId, long scheduledMillis) {
     return of(noteId).onFiring(scheduledMillis);
+  }
+
+  /** The scheduled time of the firing that the calling thread must run. */
+  public long due(String noteId) {
+    return notes.get(noteId).running();
   }
 
   /** Ends the run that {@link #onFiring} requested, whether it failed or not. */
@@ -259,16 +264,10 @@ public final class CronCoordinator implements AutoCloseable {
     public void sessionExpired(long index, Session session, String reason) {
       for (Entry entry : metadata.local().list(Keys.FIRING_PREFIX)) {
         FiringEntry firing = entry.getValue().getFiring();
-        if (firing.isSetRunMillis() && session.getId().equals(firing.getRunnerSession())) {
-          if (firing.isBegun()) {
-            LOGGER.warn(
-                "Scheduled run lost with its server, not repeated server={} note={} scheduled={}",
-                session.getOwner(),
-                noteId(entry.getKey()),
-                firing.getRunMillis());
-          } else {
-            of(noteId(entry.getKey())).add(firing.getRunMillis());
-          }
+        if (firing.isSetRunMillis()
+            && !firing.isBegun()
+            && session.getId().equals(firing.getRunnerSession())) {
+          of(noteId(entry.getKey())).add(firing.getRunMillis());
         }
       }
       notes.values().forEach(FiringQueue::changed);

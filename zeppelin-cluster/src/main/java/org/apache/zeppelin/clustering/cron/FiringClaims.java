@@ -2,7 +2,12 @@
 package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -28,11 +33,17 @@ final class FiringClaims {
   private static final String SKIPPED = "Firing skipped note={} scheduled={} reason=\"{}\"";
   private static final String RUNNING = "the note is still running";
 
+  /** Limits the memory for a frequent schedule while there is no majority. */
+  private static final int MOST_DROPPED = 100;
+
   private final Metadata metadata;
   private final Servers servers;
   private final CronNoteClaims owners;
   private final LocalCron local;
   private final RetryingWriter retryingWriter;
+
+  /** The firings that this server has dropped since the last decision, by note. */
+  private final Map<String, NavigableSet<Long>> dropped = new ConcurrentHashMap<>();
 
   FiringClaims(
       Metadata metadata,
@@ -80,10 +91,34 @@ final class FiringClaims {
     }
   }
 
+  /** Remembers a firing that is too late to run. Other servers may have decided it. */
+  void dropped(String noteId, long time) {
+    NavigableSet<Long> times = dropped.computeIfAbsent(noteId, id -> new ConcurrentSkipListSet<>());
+    times.add(time);
+    if (times.size() > MOST_DROPPED) {
+      times.pollFirst();
+    }
+  }
+
+  /**
+   * Only the server that decides the next firing reports missed ones, so each is reported once.
+   *
+   * @param before the entry that this server's decision has replaced
+   */
+  private void reportMissed(String noteId, Optional<FiringEntry> before) {
+    for (long time : dropped.getOrDefault(noteId, Collections.emptyNavigableSet())) {
+      if (before.filter(entry -> FiringDecision.decided(entry, time)).isEmpty()) {
+        local.missed(noteId, time);
+      }
+    }
+    dropped.remove(noteId);
+  }
+
   /** Without {@link Metadata#update}, because the note stays in use during each attempt. */
   Outcome decide(String noteId, long time) {
     try {
       if (!local.present(noteId)) {
+        dropped.remove(noteId);
         return Outcome.DECIDED;
       }
       Optional<Entry> seen = metadata.local().get(Keys.firing(noteId));
@@ -117,8 +152,12 @@ final class FiringClaims {
               Blocking.await(
                   metadata.commit(FiringChange.commands(noteId, session, version, changed)));
           if (result.getCode() == ResultCode.OK) {
+            reportMissed(noteId, entry);
             if (decision == FiringDecision.SKIP) {
               LOGGER.info(SKIPPED, noteId, time, refusal.orElse(RUNNING));
+              if (refusal.isEmpty()) {
+                local.skipped(noteId, time);
+              }
               return Outcome.DECIDED;
             }
             runs = true;
@@ -206,6 +245,7 @@ final class FiringClaims {
       try {
         if (change(run, FiringChange.skip(Optional.of(run.entry()), time))) {
           LOGGER.info(SKIPPED, run.noteId(), time, RUNNING);
+          local.skipped(run.noteId(), time);
           return true;
         }
       } catch (MetadataException e) {

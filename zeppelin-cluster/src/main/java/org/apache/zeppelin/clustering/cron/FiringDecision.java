@@ -46,7 +46,7 @@ enum FiringDecision {
     return busy ? SKIP : RUN;
   }
 
-  private static boolean decided(FiringEntry entry, long time) {
+  static boolean decided(FiringEntry entry, long time) {
     return time <= entry.getLateMillis() || entry.getDecidedMillis().contains(time);
   }
 

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,6 +165,11 @@ final class FiringQueue {
     }
   }
 
+  /** The scheduled time of the present run. */
+  synchronized long running() {
+    return run.time();
+  }
+
   /** Must be called before the run gives a paragraph to an interpreter. */
   void begins() throws IOException {
     FiringRun present;
@@ -250,7 +256,9 @@ final class FiringQueue {
   private void forgetLate() {
     int before = due.size();
     if (before > 1) {
-      due.headSet(due.last() - FiringChange.LATE_MILLIS, true).clear();
+      Set<Long> late = due.headSet(due.last() - FiringChange.LATE_MILLIS, true);
+      late.forEach(time -> claims.dropped(noteId, time));
+      late.clear();
     }
     if (due.size() < before) {
       LOGGER.warn(

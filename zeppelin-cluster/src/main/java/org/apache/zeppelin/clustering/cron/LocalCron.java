@@ -22,6 +22,12 @@ public interface LocalCron {
   /** Runs the note as its schedule does. Returns when the run has ended. */
   void run(String noteId);
 
+  /** Records a firing that was skipped because the note was still running. Does not block. */
+  void skipped(String noteId, long scheduledMillis);
+
+  /** Records a firing that no server has decided in time. Does not block. */
+  void missed(String noteId, long scheduledMillis);
+
   /**
    * Sets the schedule of the note on this server.
    *

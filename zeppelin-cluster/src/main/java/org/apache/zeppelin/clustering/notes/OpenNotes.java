@@ -50,6 +50,7 @@ public final class OpenNotes implements AutoCloseable {
   private final Reopener reopener;
   private final AbandonedRuns abandoned;
   private final RemoteBrowsers remoteBrowsers;
+  private final RestCalls restCalls;
   private final NoteRpc rpc;
   private final PeriodicCleanup cleanup;
   private final NoteSettings settings;
@@ -139,7 +140,7 @@ public final class OpenNotes implements AutoCloseable {
             this::later));
     this.remoteBrowsers =
         new RemoteBrowsers(servers.id(), metadata, peers, browserFactory, executor, settings);
-    RestCalls restCalls =
+    this.restCalls =
         new RestCalls(servers.id(), restHandler, executor, settings.newWait(), nanoTicker);
     this.rpc =
         new NoteRpc(
@@ -260,6 +261,12 @@ public final class OpenNotes implements AutoCloseable {
     } finally {
       uses.open(noteId);
     }
+  }
+
+  /** Lets the note of the calling thread's request move, although the request is not answered. */
+  public void endUseByRequest() {
+    uses.exitAll();
+    restCalls.endUse();
   }
 
   /** Handles calls from other servers. */

@@ -40,6 +40,7 @@ final class RestCalls {
   private final BoundedWait wait;
   private final LongSupplier nanoTicker;
   private final Map<String, Pending> pending = new ConcurrentHashMap<>();
+  private final ThreadLocal<Runnable> ends = new ThreadLocal<>();
 
   /**
    * @param handler executes a call as if this server had received it from the client
@@ -111,9 +112,19 @@ final class RestCalls {
   }
 
   private RestAnswer handled(RestCall call, Runnable end) {
+    ends.set(end);
     try {
       return handler.apply(call);
     } finally {
+      endUse();
+    }
+  }
+
+  /** Ends the use of the note by the call that the calling thread executes, if there is one. */
+  void endUse() {
+    Runnable end = ends.get();
+    ends.remove();
+    if (end != null) {
       end.run();
     }
   }

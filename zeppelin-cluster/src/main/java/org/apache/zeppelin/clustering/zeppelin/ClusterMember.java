@@ -2,14 +2,18 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.notes.BackupSaves;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
+import org.apache.zeppelin.clustering.runs.Runs;
+import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -31,6 +35,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeChanges;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.Note;
@@ -43,7 +48,7 @@ import org.apache.zeppelin.socket.NotebookServer;
  * Creates, starts and closes everything that needs Zeppelin's notebook and interpreter settings.
  */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
-final class ClusterMember implements FileImport.Member {
+final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   private static final long LAST_SAVES_MILLIS = 5_000;
 
@@ -55,6 +60,7 @@ final class ClusterMember implements FileImport.Member {
   private final TreeChanges treeChanges;
   private final Browsers browsers;
   private final MessageRouter messages;
+  private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
   private final ZeppelinNotes localNotes;
   private final OpenNotes openNotes;
@@ -115,6 +121,8 @@ final class ClusterMember implements FileImport.Member {
             this::notebookServer,
             subscriptions,
             () -> notices.current().map(Notices.Notice::text));
+    this.noteRuns =
+        new ZeppelinRuns(services, zeppelin, notebook, gateways.rights(), logins::roles, this);
     this.recovery =
         new Recovery(
             interpreters.cluster(),
@@ -125,7 +133,8 @@ final class ClusterMember implements FileImport.Member {
             logins::roles,
             noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
             this::notebookServer,
-            noteId -> search().claimed(noteId));
+            noteId -> search().claimed(noteId),
+            noteRuns.coordinator());
     this.localNotes =
         new ZeppelinNotes(
             known,
@@ -187,7 +196,7 @@ final class ClusterMember implements FileImport.Member {
             this::showNotes);
     this.cron =
         new ScheduledNotes(
-            services, zeppelin, notebook, known, storage, openNotes, gateways.jobs());
+            services, zeppelin, notebook, known, storage, openNotes, gateways.jobs(), noteRuns);
     this.treeChanges =
         new TreeChanges(
             tree.local(),
@@ -202,7 +211,10 @@ final class ClusterMember implements FileImport.Member {
                 NoteImport.requireComplete(services.metadata());
               }
             },
-            cron::removed);
+            noteId -> {
+ cron.removed(noteId);
+ noteRuns.coordinator().removed(noteId);
+ });
     this.jobs =
         new JobPages(
             services,
@@ -244,6 +256,7 @@ final class ClusterMember implements FileImport.Member {
     delayedSaves.start();
     access.start();
     cron.start();
+    noteRuns.coordinator().start();
     search.start();
     draining.start();
     services
@@ -307,6 +320,7 @@ final class ClusterMember implements FileImport.Member {
     search.close();
     jobs.close();
     cron.close();
+    noteRuns.coordinator().close();
     cleanup.close();
     interpreters.closer().closeAll();
     access.close();
@@ -369,8 +383,33 @@ final class ClusterMember implements FileImport.Member {
     return access;
   }
 
-  Recovery recovery() {
+  @Override
+  public Recovery recovery() {
     return recovery;
+  }
+
+  ZeppelinRuns noteRuns() {
+    return noteRuns;
+  }
+
+  /** The runs of whole notes in the cluster. */
+  Runs runs() {
+    return noteRuns.coordinator();
+  }
+
+  @Override
+  public InterpreterCluster processes() {
+    return interpreters.cluster();
+  }
+
+  @Override
+  public boolean isStopping() {
+    return interpreters.closer().isStopping();
+  }
+
+  @Override
+  public List<Schedule> schedules() {
+    return cron.schedules();
   }
 
   ScheduledNotes cron() {

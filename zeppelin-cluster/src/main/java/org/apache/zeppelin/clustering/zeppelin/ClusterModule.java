@@ -185,13 +185,8 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
-  public boolean cronFires(JobExecutionContext context) {
-    return ScheduledNotes.fires(() -> joined.await().cron(), context);
-  }
-
-  @Override
-  public void cronEnded(JobExecutionContext context) {
-    joined.await().cron().ended(context);
+  public void cronFires(JobExecutionContext context) {
+    ScheduledNotes.fires(() -> joined.await().cron(), context);
   }
 
   @Override

@@ -45,10 +45,7 @@ final class NoteGateway implements ClusterNotes {
             .isEmpty();
   }
 
-  @Override
-  public void changed(String noteId) {
-    joined.present().ifPresent(member -> member.delayedSaves().changed(noteId));
-  }
+  
 
   @Override
   public boolean isListed(String noteId) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -28,6 +30,8 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.service.ServiceCallback;
+import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +58,35 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public void runAll(
+      Note note,
+      AuthenticationInfo user,
+      boolean blocking,
+      boolean isolated,
+      Map<String, Object> parameters)
+      throws IOException {
+    member.get().noteRuns().runAll(note, user, blocking, isolated, parameters);
+  }
+
+  @Override
+  public Boolean runPage(
+      String noteId,
+      List<Map<String, Object>> paragraphs,
+      ServiceContext context,
+      ServiceCallback<Paragraph> callback)
+      throws IOException {
+    ZeppelinRuns runs = member.get().noteRuns();
+    return runs.listed(noteId) && runs.mayRun(noteId, context.getUserAndRoles())
+        ? runs.runPage(noteId, paragraphs, context, callback)
+        : null;
+  }
+
+  @Override
+  public boolean runCalled(String noteId, String caller) throws IOException {
+    return member.get().noteRuns().runCalled(noteId, caller);
+  }
+
+  @Override
   public void begins(Paragraph running) {
     paragraph.begin(running);
   }
@@ -69,7 +102,9 @@ final class ParagraphRuns implements ClusterRuns {
       return again;
     } finally {
       if (!again) {
+        Paragraph running = paragraph.running();
         paragraph.end();
+        member.get().noteRuns().returned(running);
       }
     }
   }
@@ -79,7 +114,16 @@ final class ParagraphRuns implements ClusterRuns {
       throws InterpreterException {
     requireOwner();
     member.get().cron().begins(context);
-    return member.get().interpreters().provider().running(interpreter, context);
+    boolean reached = member.get().interpreters().provider().running(interpreter, context);
+    try {
+      member.get().noteRuns().sends(paragraph.running(), paragraph.process().orElse(null));
+    } catch (InterpreterException | RuntimeException e) {
+      if (reached) {
+        member.get().interpreters().provider().ran();
+      }
+      throw e;
+    }
+    return reached;
   }
 
   /**
@@ -203,6 +247,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public void configures(ConfInterpreter interpreter) throws InterpreterException {
     requireOwner();
+    member.get().noteRuns().sends(paragraph.running(), null);
     try {
       member.get().interpreters().conf().begins(interpreter);
     } catch (IOException | MetadataException e) {

@@ -57,6 +57,9 @@ public class CronCoordinatorTest {
   /** The scheduled times for which the note has run, on any server. */
   private final List<Long> runs = new CopyOnWriteArrayList<>();
 
+  private final List<Long> skipped = new CopyOnWriteArrayList<>();
+  private final List<Long> missed = new CopyOnWriteArrayList<>();
+
   /** Replaces a server's Zeppelin. A run of the note adds its scheduled time to {@code runs}. */
   private final class Local implements LocalCron, CronNoteClaims {
     final TestNode node;
@@ -160,6 +163,16 @@ public class CronCoordinatorTest {
 
     @Override
     public void scheduleAll() {}
+
+    @Override
+    public void skipped(String noteId, long scheduledMillis) {
+      skipped.add(scheduledMillis);
+    }
+
+    @Override
+    public void missed(String noteId, long scheduledMillis) {
+      missed.add(scheduledMillis);
+    }
 
     private FiringEntry entry() {
       return Blocking.await(node.metadata.get(Keys.firing(NOTE))).get().getValue().getFiring();

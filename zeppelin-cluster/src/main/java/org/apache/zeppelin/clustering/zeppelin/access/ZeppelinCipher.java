@@ -13,7 +13,7 @@ import org.apache.zeppelin.user.Encryptor;
 @TouchesZeppelin("encrypt credentials as Zeppelin does")
 public final class ZeppelinCipher {
 
-  static final String KEY = "zeppelin.credentials.encryptKey";
+  public static final String KEY = "zeppelin.credentials.encryptKey";
 
   private final Encryptor encryptor;
 
@@ -31,12 +31,12 @@ public final class ZeppelinCipher {
         : Optional.of(new ZeppelinCipher(new Encryptor(key)));
   }
 
-  synchronized String encrypt(String text) throws IOException {
+  public synchronized String encrypt(String text) throws IOException {
     return encryptor.encrypt(text);
   }
 
   /** With a wrong key, this returns garbage or throws an exception of any type. */
-  synchronized String decrypt(String encrypted) throws IOException {
+  public synchronized String decrypt(String encrypted) throws IOException {
     return encryptor.decrypt(encrypted);
   }
 }

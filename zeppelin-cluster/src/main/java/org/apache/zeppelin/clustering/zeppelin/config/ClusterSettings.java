@@ -36,6 +36,9 @@ public final class ClusterSettings {
   private static final String NO_RECOVERY =
       "org.apache.zeppelin.interpreter.recovery.NullRecoveryStorage";
 
+  /** Limit of the parameters that a run takes along to another server. */
+  public static final String RUN_PARAMETERS = "zeppelin.cluster.runs.parameters.max.bytes";
+
   private static final int SERVICE_PORT_OFFSET = 1_000;
   // A user gets an error within 5 s if an operation fails.
   private static final long FORWARD_MILLIS = 4_500;
@@ -78,6 +81,8 @@ public final class ClusterSettings {
   private final boolean directoryIsFirst;
   private final LoginSettings logins;
   private final long cronWaitMillis;
+  private final int runsKept;
+  private final int runParameterBytes;
   private final long drainWaitMillis;
   private final long valuesTimeoutMillis;
   private final ZeppelinConfiguration zeppelin;
@@ -139,6 +144,8 @@ public final class ClusterSettings {
             reader.number("zeppelin.cluster.login.roles.max.age.ms", 10_000, 0),
             reader.whole("zeppelin.cluster.login.max.per.user", 1_000, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
+    this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
+    this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
     this.names = reader.names();
@@ -334,6 +341,16 @@ public final class ClusterSettings {
    */
   public long cronWaitMillis() {
     return cronWaitMillis;
+  }
+
+  /** How many ended runs of each note are kept. */
+  public int runsKept() {
+    return runsKept;
+  }
+
+  /** A run with more bytes of parameters is not continued on another server. */
+  public int runParameterBytes() {
+    return runParameterBytes;
   }
 
   /** How long a drained server waits for notes and processes that are in use. */

@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.notebook.scheduler.CronJob;
 import org.quartz.CronScheduleBuilder;
+import org.quartz.CronTrigger;
 import org.quartz.JobBuilder;
 import org.quartz.JobDataMap;
 import org.quartz.JobDetail;
-import org.quartz.JobExecutionContext;
 import org.quartz.JobKey;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.Trigger;
 import org.quartz.TriggerBuilder;
+import org.quartz.TriggerKey;
+import org.quartz.impl.matchers.GroupMatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates and runs the Quartz jobs of scheduled notes in the same way as Zeppelin. Any thread may
+ * Creates the Quartz jobs of scheduled notes in the same way as Zeppelin. Any thread may
  * call.
  */
 @TouchesZeppelin("run scheduled notes as Zeppelin does")
@@ -30,7 +31,7 @@ public final class QuartzJobs {
   private static final Logger LOGGER = LoggerFactory.getLogger(QuartzJobs.class);
   private static final String GROUP = "note";
 
-  private final ThreadFlag running = new ThreadFlag();
+  
 
   /** Null if Zeppelin schedules no notes. */
   private volatile Scheduler scheduler;
@@ -95,36 +96,23 @@ public final class QuartzJobs {
         .build();
   }
 
-  /** Runs Zeppelin's job on the calling thread, outside the scheduler. */
-  void run(String noteId, Map<String, Object> data) {
-    running.run(() -> new CronJob().execute(context(job(noteId, data))));
-  }
-
-  /** True while the calling thread is in {@link #run}. */
-  boolean running() {
-    return running.isSet();
-  }
-
-  private static JobExecutionContext context(JobDetail job) {
-    return (JobExecutionContext)
-        Proxy.newProxyInstance(
-            QuartzJobs.class.getClassLoader(),
-            new Class<?>[] {JobExecutionContext.class},
-            (proxy, method, arguments) -> {
-              switch (method.getName()) {
-                case "getJobDetail":
-                  return job;
-                case "setResult":
-                  LOGGER.info(
-                      "Scheduled note has run note={} result={}",
-                      job.getKey().getName(),
-                      arguments[0]);
-                  return null;
-                case "toString":
-                  return job.toString();
-                default:
-                  throw new UnsupportedOperationException(method.getName());
-              }
-            });
+  /** The cron expression of each scheduled note. */
+  Map<String, String> expressions() {
+    Scheduler present = scheduler;
+    Map<String, String> expressions = new TreeMap<>();
+    try {
+      if (present != null) {
+        for (TriggerKey key : present.getTriggerKeys(GroupMatcher.anyTriggerGroup())) {
+          Trigger trigger = present.getTrigger(key);
+          if (trigger instanceof CronTrigger) {
+            expressions.put(
+                trigger.getJobKey().getName(), ((CronTrigger) trigger).getCronExpression());
+          }
+        }
+      }
+    } catch (SchedulerException e) {
+      LOGGER.warn("Schedules not listed", e);
+    }
+    return expressions;
   }
 }

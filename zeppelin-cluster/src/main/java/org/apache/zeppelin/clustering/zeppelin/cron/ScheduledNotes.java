@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -16,9 +17,11 @@ import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
+import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -54,7 +57,8 @@ public final class ScheduledNotes implements AutoCloseable {
       NoteManager notes,
       NotebookRepo storage,
       OpenNotes open,
-      QuartzJobs jobs) {
+      QuartzJobs jobs,
+ ZeppelinRuns runs) {
     this.metadata = services.metadata();
     this.zeppelin = zeppelin;
     this.notes = notes;
@@ -63,7 +67,7 @@ public final class ScheduledNotes implements AutoCloseable {
     this.zone = services.servers().scheduleZone();
     this.local =
         new ZeppelinCron(
-            zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone);
+            zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone, runs, this::due);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -75,7 +79,11 @@ public final class ScheduledNotes implements AutoCloseable {
             services.settings().cronWaitMillis());
   }
 
-  private static CronNoteClaims ownership(OpenNotes open) {
+  private long due(String noteId) {
+ return firings.due(noteId);
+ }
+
+ private static CronNoteClaims ownership(OpenNotes open) {
     NoteRuns runs = open.runs();
     return new CronNoteClaims() {
       @Override
@@ -134,57 +142,37 @@ public final class ScheduledNotes implements AutoCloseable {
     return firings::asked;
   }
 
+  /** The schedules of the notes that are not in the trash. */
+  public List<Schedule> schedules() {
+    return local.schedules();
+  }
+
   /**
-   * Decides whether this server runs the job that has fired.
+   * Runs the note whose job has fired, if this server must do that.
    *
    * @param joined waits until this server has joined the cluster
-   * @return true when the calling thread must run the job
    */
-  public static boolean fires(Supplier<ScheduledNotes> joined, JobExecutionContext context) {
+  public static void fires(Supplier<ScheduledNotes> joined, JobExecutionContext context) {
+    // Zeppelin's listener fails without a result.
+    context.setResult("skipped");
     try {
-      if (joined.get().fires(context)) {
-        return true;
-      }
+      joined.get().fires(context);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Firing skipped on this server: {}", context, e);
     }
-    // Zeppelin's listener fails without a result.
-    context.setResult("skipped");
-    return false;
   }
 
-  private boolean fires(JobExecutionContext context) throws IOException {
-    if (jobs.running()) {
-      return true;
-    }
+  private void fires(JobExecutionContext context) throws IOException {
     if (!zone.isOwn() && !SchedulePoint.isDue(context, zone.present())) {
-      return false;
+      return;
     }
-    String noteId = noteId(context);
-    if (!firings.onFiring(noteId, SchedulePoint.of(context))) {
-      return false;
-    }
-    boolean ready = false;
-    try {
-      // The note may have been loaded again since the job was created.
-      context.getJobDetail().getJobDataMap().putAll(local.data(noteId));
-      ready = true;
-    } finally {
-      if (!ready) {
+    String noteId = context.getJobDetail().getKey().getName();
+    if (firings.onFiring(noteId, SchedulePoint.of(context))) {
+      try {
+        context.setResult(local.runWithResult(noteId));
+      } finally {
         firings.ended(noteId);
       }
-    }
-    return true;
-  }
-
-  private static String noteId(JobExecutionContext context) {
-    return context.getJobDetail().getKey().getName();
-  }
-
-  /** Called when the calling thread has run the job. */
-  public void ended(JobExecutionContext context) {
-    if (!jobs.running()) {
-      firings.ended(noteId(context));
     }
   }
 

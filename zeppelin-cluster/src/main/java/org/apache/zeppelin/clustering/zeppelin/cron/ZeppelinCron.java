@@ -3,13 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
 import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -37,7 +42,12 @@ final class ZeppelinCron implements LocalCron {
   private final NotebookRepo storage;
   private final QuartzJobs jobs;
   private final ScheduleZone zone;
+  private final ZeppelinRuns runs;
+  private final ToLongFunction<String> due;
 
+  /**
+   * @param due returns the scheduled time of the firing that this server has taken for a note
+   */
   ZeppelinCron(
       ZeppelinRelease zeppelin,
       ZeppelinConfiguration configuration,
@@ -45,7 +55,9 @@ final class ZeppelinCron implements LocalCron {
       NoteManager notes,
       NotebookRepo storage,
       QuartzJobs jobs,
-      ScheduleZone zone) {
+      ScheduleZone zone,
+ ZeppelinRuns runs,
+ ToLongFunction<String> due) {
     this.zeppelin = zeppelin;
     this.configuration = configuration;
     this.notebook = notebook;
@@ -53,6 +65,8 @@ final class ZeppelinCron implements LocalCron {
     this.storage = storage;
     this.jobs = jobs;
     this.zone = zone;
+ this.runs = runs;
+ this.due = due;
   }
 
   @Override
@@ -97,21 +111,56 @@ final class ZeppelinCron implements LocalCron {
 
   @Override
   public boolean busy(String noteId) throws IOException {
-    return zeppelin.withNote(
+    return runs.coordinator().isRunning(noteId) || zeppelin.withNote(
         notes, noteId, false, note -> note.isRunning() || note.haveRunningOrPendingParagraphs());
   }
 
   /** The current data of the note that Zeppelin's job needs. */
-  Map<String, Object> data(String noteId) throws IOException {
+  private Map<String, Object> data(String noteId) throws IOException {
     return zeppelin.cronData(notebook, noteId);
   }
 
   @Override
   public void run(String noteId) {
+    LOGGER.info("Scheduled note has run note={} result={}", noteId, runWithResult(noteId));
+  }
+
+  /** Returns the result for Zeppelin's metric of scheduled jobs. */
+  String runWithResult(String noteId) {
+    return runs.runScheduled(noteId, due.applyAsLong(noteId));
+  }
+
+  @Override
+  public void skipped(String noteId, long scheduledMillis) {
+    runs.skipped(noteId, scheduledMillis);
+  }
+
+  @Override
+  public void missed(String noteId, long scheduledMillis) {
+    runs.missed(noteId, scheduledMillis);
+  }
+
+  /** The schedules of the notes that are not in the trash. */
+  List<Schedule> schedules() {
+    List<Schedule> schedules = new ArrayList<>();
+    jobs.expressions()
+        .forEach(
+            (noteId, cron) -> {
+              if (present(noteId)) {
+                schedules.add(new Schedule(noteId, cron, next(cron)));
+              }
+            });
+    return schedules;
+  }
+
+  private long next(String cron) {
     try {
-      jobs.run(noteId, data(noteId));
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Scheduled note could not run note={}", noteId, e);
+      CronExpression schedule = new CronExpression(cron);
+      schedule.setTimeZone(zone.present());
+      Date next = schedule.getNextValidTimeAfter(new Date());
+      return next == null ? 0 : next.getTime();
+    } catch (ParseException e) {
+      return 0;
     }
   }
 

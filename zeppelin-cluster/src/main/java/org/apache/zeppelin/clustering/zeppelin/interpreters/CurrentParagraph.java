@@ -197,7 +197,7 @@ public final class CurrentParagraph {
   }
 
   /** The paragraph that the calling thread runs; null if there is none. */
-  Paragraph running() {
+  public Paragraph running() {
     return running.get();
   }
 

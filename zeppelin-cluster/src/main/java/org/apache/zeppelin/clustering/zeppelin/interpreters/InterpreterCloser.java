@@ -193,6 +193,11 @@ public final class InterpreterCloser {
     cluster.stopAll();
   }
 
+  /** True when this server has begun to stop. */
+  public boolean isStopping() {
+    return stopping;
+  }
+
   private boolean known(ManagedInterpreterGroup group) {
     return inPlace.get(group.getId()).isPresent()
         || metadata.local().get(Keys.process(group.getId())).isPresent();

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -39,6 +40,9 @@ public final class Recovery {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
   private static final String RUN_AGAIN = " Run the paragraph again.";
+  private static final String LOST = "The run was lost";
+  private static final String SERVER_LOST = "The server that ran this paragraph was lost";
+  private static final String BROKEN = "The connection to the interpreter process broke";
 
   /** Answer of a process that does not have the run, or no longer has it. */
   public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
@@ -52,6 +56,7 @@ public final class Recovery {
   private final Function<String, Optional<String>> clientSessions;
   private final Supplier<Optional<NotebookServer>> listener;
   private final Predicate<String> takenOver;
+  private final RunCoordinator runs;
 
   /**
    * @param roles returns the current roles of a user, as a new set
@@ -68,7 +73,8 @@ public final class Recovery {
       Function<String, Set<String>> roles,
       Function<String, Optional<String>> clientSessions,
       Supplier<Optional<NotebookServer>> listener,
-      Predicate<String> takenOver) {
+      Predicate<String> takenOver,
+      RunCoordinator runs) {
     this.cluster = cluster;
     this.notebook = notebook;
     this.zeppelin = zeppelin;
@@ -78,6 +84,7 @@ public final class Recovery {
     this.clientSessions = clientSessions;
     this.listener = listener;
     this.takenOver = takenOver;
+    this.runs = runs;
   }
 
   /**
@@ -90,25 +97,45 @@ public final class Recovery {
         notebook,
         noteId,
         note -> {
+          boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
-            if (paragraph.getStatus() == Job.Status.RUNNING) {
+            if (paragraph.getStatus() == Job.Status.RUNNING
+                && !runs.recovers(noteId, paragraph.getId())) {
+              running = true;
               recover(noteId, paragraph);
             }
           }
+          if (!running && !runs.isRunning(noteId) && note.isIsolatedMode()) {
+            // The former owner was lost between the end of a run and the next save.
+            note.setIsolatedMode(false);
+            note.clearStartTime();
+          }
           // After the note was read: if that fails, the next claim is still a takeover.
           variables.restore(note, takenOver.test(noteId));
+          runs.resume(noteId);
           return null;
         });
   }
 
+  /** True while this server executes a run of the whole note, also between its paragraphs. */
+  boolean drives(String noteId) {
+    return runs.drives(noteId);
+  }
+
   private void recover(String noteId, Paragraph paragraph) {
-    // Zeppelin sets the listener when a run starts, but not when it is recovered.
-    listener.get().ifPresent(paragraph::setListener);
+    
     Optional<String> user = Optional.ofNullable(paragraph.getUser());
     user.ifPresent(
         name ->
             paragraph.setAuthenticationInfo(new AuthenticationInfo(name, roles.apply(name), "")));
+    continueRun(noteId, paragraph);
+  }
+
+  /** Asks the process for the result of a paragraph that a former owner has sent. */
+  public void continueRun(String noteId, Paragraph paragraph) {
+    // Zeppelin sets the listener when a run starts, but not when it is recovered.
+    listener.get().ifPresent(paragraph::setListener);
     // A client session has its own process, which the stored paragraph does not name.
     current.recoversIn(clientSessions.apply(noteId).orElse(null));
     try {
@@ -148,13 +175,26 @@ public final class Recovery {
         .collect(Collectors.toList());
   }
 
-  private static void lost(String noteId, Paragraph paragraph, String reason) {
+  private void lost(String noteId, Paragraph paragraph, String reason) {
     LOGGER.warn("Run lost paragraph={} note={}: {}", paragraph.getId(), noteId, reason);
-    String text = "The run was lost with its server: " + reason + "." + RUN_AGAIN;
+    fail(paragraph, LOST + " with its server: " + reason + "." + RUN_AGAIN);
+  }
+
+  /** Saves and shows an error as the result of a paragraph that does not run. */
+  public void fail(Paragraph paragraph, String text) {
+    listener.get().ifPresent(paragraph::setListener);
     paragraph.setReturn(new InterpreterResult(InterpreterResult.Code.ERROR, text), null);
     // Without an end of the last run, the next one would not count as waiting.
     paragraph.setDateFinished(new Date());
+    // Zeppelin saves and shows only a change of the status.
+    paragraph.setStatusWithoutNotification(Job.Status.READY);
     paragraph.setStatus(Job.Status.ERROR);
+  }
+
+  /** True if an error says that a paragraph was lost with its server or process. */
+  public static boolean isLoss(String error) {
+    String line = error.lines().findFirst().orElse("");
+    return line.contains(LOST) || line.startsWith(SERVER_LOST) || line.startsWith(BROKEN);
   }
 
   /**
@@ -191,14 +231,13 @@ public final class Recovery {
     return unknown(
         group,
         current.recovering()
-            ? "The server that ran this paragraph was lost"
-            : "The connection to the interpreter process broke");
+            ? SERVER_LOST : BROKEN);
   }
 
   private static InterpreterResult ended(String group, String reason, Throwable failure) {
     LOGGER.warn("Run lost group={}: {}", group, reason, failure);
     return new InterpreterResult(
-        InterpreterResult.Code.ERROR, "The run was lost: " + reason + "." + RUN_AGAIN);
+        InterpreterResult.Code.ERROR, LOST + ": " + reason + "." + RUN_AGAIN);
   }
 
   private static InterpreterResult unknown(String group, String what) {

@@ -199,6 +199,9 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean idle(String noteId) {
+    if (recovery.drives(noteId)) {
+      return false;
+    }
     try {
       return unlessDamaged(
           true,

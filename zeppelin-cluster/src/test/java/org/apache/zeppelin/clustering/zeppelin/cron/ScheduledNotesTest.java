@@ -45,7 +45,7 @@ public class ScheduledNotesTest {
         .thenReturn("0 0 5 * * ?");
     scheduled =
         new ScheduledNotes(
-            services, zeppelin, null, mock(NoteManager.class), null, open, new QuartzJobs());
+            services, zeppelin, null, mock(NoteManager.class), null, open, new QuartzJobs(), null);
   }
 
   @After

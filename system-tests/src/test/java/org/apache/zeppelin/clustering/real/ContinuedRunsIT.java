@@ -1,0 +1,370 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+import org.junit.rules.Timeout;
+import org.junit.runners.MethodSorters;
+
+/** Runs of whole notes, started in each way, while their server is drained, paused or killed. */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
+public class ContinuedRunsIT {
+  private static final int SERVERS = 3;
+  private static final List<String> ALL = List.of("1", "2", "3", "4", "5");
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  /** A read from a pipe has no limit. */
+  @Rule public final Timeout timeout = Timeout.seconds(35);
+
+  private static RealCluster cluster;
+  private static RealCluster ann;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    Path shiro = FOLDER.newFile("shiro.ini").toPath();
+    // Without a login, Zeppelin 0.12 does not run scheduled notes.
+    Logins.write(shiro);
+    cluster =
+        RealCluster.up(
+            FOLDER.newFolder("cluster").toPath(),
+            SERVERS,
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.notebook.cron.enable=true",
+            "--set",
+            "zeppelin.credentials.encryptKey=0123456789abcdef");
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    ann.awaitOnline(SERVERS);
+    // Otherwise Zeppelin runs the paragraphs of several notes one after the other.
+    ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "scoped"));
+    for (int server = 1; server <= SERVERS; server++) {
+      // The first call about notes starts Zeppelin's scheduler.
+      ann.get(server, "/notebook");
+    }
+  }
+
+  @AfterClass
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  /**
+   * A note whose five paragraphs append their numbers to a file. The first sets a variable, from
+   * which the last one reads. The second and the fourth wait until the test reads from a pipe.
+   */
+  private static final class Counted {
+    private final Path dir = FOLDER.newFolder().toPath();
+    private final String name = dir.getFileName().toString();
+    private final int owner;
+    private final String id;
+    private final List<String> paragraphs = new ArrayList<>();
+
+    Counted(int owner) throws Exception {
+      this(owner, "");
+    }
+
+    Counted(int owner, String properties) throws Exception {
+      this.owner = owner;
+      this.id = ann.note(owner, name);
+      assertEquals(0, new ProcessBuilder("mkfifo", "2", "4").directory(dir.toFile()).start().waitFor());
+      add("%sample" + properties + " " + append(1) + "set " + name + " kept");
+      add("%sample " + append(2) + "append " + dir.resolve("2") + " open\necho ${word=own}");
+      add("%sample " + append(3));
+      add("%sample " + append(4) + "append " + dir.resolve("4") + " open");
+      add("%sample " + append(5) + "get " + name + "\necho ${word=own}\nticket");
+    }
+
+    private String append(int number) {
+      return "append " + dir.resolve("ran") + " " + number + "\n";
+    }
+
+    private void add(String text) throws Exception {
+      paragraphs.add(ann.paragraph(owner, id, text));
+    }
+
+    List<String> ran() throws IOException {
+      return Files.exists(dir.resolve("ran")) ? Files.readAllLines(dir.resolve("ran")) : List.of();
+    }
+
+    void awaitParagraph(String number) throws Exception {
+      cluster.await(
+          "paragraph " + number + " of " + id,
+          this::ran,
+          ran -> !ran.isEmpty() && ran.get(ran.size() - 1).equals(number));
+    }
+
+    /** Waits until the second paragraph is saved as running. Its status is shown before that. */
+    void awaitRunning() throws Exception {
+      awaitParagraph("2");
+      cluster.await("the status", () -> paragraph(owner, 2), p -> has(p, "status", "RUNNING"));
+      ann.put(owner, "/notebook/" + id + "/paragraph/" + paragraphs.get(0) + "/config", Map.of("a", 1));
+    }
+
+    void pass(String number) throws Exception {
+      awaitParagraph(number);
+      assertEquals("open\n", Files.readString(dir.resolve(number)));
+    }
+
+    JsonObject paragraph(int server, int number) throws IOException, InterruptedException {
+      return ann.paragraphOf(server, id, paragraphs.get(number - 1));
+    }
+
+    String result(int server, int number) throws Exception {
+      return paragraph(server, number).get("results").toString();
+    }
+
+    void schedule() throws Exception {
+      ZonedDateTime due = ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(3);
+      String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
+      ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
+    }
+
+    /** The lines of all servers about this event, each as the server and the rest of the line. */
+    List<String> logged(String event) throws IOException {
+      List<String> lines = new ArrayList<>();
+      for (int server = 1; server <= SERVERS; server++) {
+        Pattern line = Pattern.compile(event + " run=\\w+ note=" + id + " (.*)");
+        Matcher matcher = line.matcher(cluster.log(server));
+        while (matcher.find()) {
+          lines.add((server == owner ? "owner " : "other ") + matcher.group(1));
+        }
+      }
+      return lines;
+    }
+
+    void awaitContinued() throws Exception {
+      cluster.await("the continuation of " + id, () -> logged("Run continued"), l -> !l.isEmpty());
+    }
+
+    void assertEnds(String... expected) throws Exception {
+      List<String> ends =
+          cluster.await(
+              "the end of " + id, () -> logged("Run ended"), l -> l.size() >= expected.length);
+      Collections.sort(ends);
+      assertEquals(List.of(expected), ends);
+    }
+  }
+
+  private static boolean has(JsonObject object, String name, String value) {
+    return object.get(name).getAsString().equals(value);
+  }
+
+  /** One note for each way to start a run. All wait in their second paragraph. */
+  private static final class Ways {
+    private final Counted scheduled;
+    private final Counted page;
+    private final Counted rest;
+    private final Counted blocking;
+    private final Counted called;
+    private final List<Counted> all;
+    private final FutureTask<Object> answer;
+    private final int other;
+
+    Ways(int owner, int other) throws Exception {
+      this.other = other;
+      scheduled = new Counted(owner);
+      scheduled.schedule();
+      page = new Counted(owner);
+      rest = new Counted(owner);
+      blocking = new Counted(owner);
+      called = new Counted(owner);
+      all = List.of(scheduled, page, rest, blocking, called);
+      ann.run(other, "%sample run " + called.id).success();
+      ann.post(other, "/notebook/job/" + rest.id, Map.of("params", Map.of("word", "given")));
+      answer =
+          new FutureTask<>(
+              () -> ann.post(other, "/notebook/job/" + blocking.id + "?blocking=true", null));
+      new Thread(answer).start();
+      try (Browser browser = Browser.open(ann, other, page.id)) {
+        List<Map<String, String>> sent = new ArrayList<>();
+        for (int number = 1; number <= ALL.size(); number++) {
+          String text = page.paragraph(owner, number).get("text").getAsString();
+          sent.add(
+              Map.of(
+                  "id", page.paragraphs.get(number - 1), "paragraph", text.replace("own}", "typed}")));
+        }
+        JsonObject data = new JsonObject();
+        data.addProperty("noteId", page.id);
+        data.addProperty("paragraphs", new Gson().toJson(sent));
+        browser.say("RUN_ALL_PARAGRAPHS", data);
+        page.awaitParagraph("2");
+      }
+      for (Counted note : all) {
+        note.awaitRunning();
+      }
+    }
+
+    void pass(String number) throws Exception {
+      for (Counted note : all) {
+        note.pass(number);
+      }
+    }
+
+    void awaitContinued() throws Exception {
+      for (Counted note : all) {
+        note.awaitContinued();
+      }
+    }
+
+    void assertComplete() throws Exception {
+      for (Counted note : all) {
+        note.assertEnds("other position=5 outcome=SUCCEEDED");
+        assertEquals(ALL, note.ran());
+        String word = note == rest ? "given" : note == page ? "typed" : "own";
+        assertTrue(note.result(other, 2), note.result(other, 2).contains(word));
+        String last = note.result(other, 5);
+        // Zeppelin stores no user for the schedule that its REST API sets.
+        String user = note == scheduled ? "" : "ann has";
+        assertTrue(last, last.contains("kept\\n" + word + "\\n" + user));
+        JsonObject whole = ann.get(other, "/notebook/" + note.id).getAsJsonObject();
+        assertFalse(whole.toString(), whole.get("info").toString().contains("true"));
+        assertFalse(whole.toString(), whole.toString().contains("\"word\":\"given\""));
+      }
+      awaitNoProcessOf(scheduled, other);
+    }
+  }
+
+  private static void awaitNoProcessOf(Counted note, int server) throws Exception {
+    cluster.await(
+        "the end of the run's process",
+        () -> ann.processes(server).toString(),
+        processes -> !processes.contains("-isolated-" + note.id));
+  }
+
+  @Test
+  public void aDrainHandsRunsOverBetweenTwoParagraphs() throws Exception {
+    Ways ways = new Ways(1, 2);
+    String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
+    ann.post(1, drain, Map.of("processes", "stay"));
+    ann.awaitReadiness(1, 503, "is being drained");
+
+    ways.pass("2");
+    ways.awaitContinued();
+    cluster.await("the drain", () -> cluster.log(1), log -> log.contains("Drain complete"));
+    assertFalse("a blocking call waits for the end of the run", ways.answer.isDone());
+    ways.pass("4");
+
+    ways.assertComplete();
+    ways.answer.get(1, TimeUnit.MINUTES);
+    ann.delete(1, drain);
+    ann.awaitOnline(SERVERS);
+  }
+
+  @Test
+  public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
+    Ways ways = new Ways(2, 3);
+
+    cluster.script("pause", "2");
+    try {
+      ways.awaitContinued();
+      ways.pass("2");
+      for (Counted note : ways.all) {
+        note.awaitParagraph("4");
+      }
+    } finally {
+      cluster.script("resume", "2");
+    }
+    ann.awaitOnline(SERVERS);
+    ways.pass("4");
+
+    ways.assertComplete();
+  }
+
+  /** The last test, because the server stays down. */
+  @Test
+  public void runsGoOnAfterACrashOrSayWhyNot() throws Exception {
+    Counted restarted = new Counted(3, "(cronRestarts=1)");
+    restarted.schedule();
+    Counted lost = new Counted(3);
+    ann.post(1, "/notebook/job/" + lost.id + "?isolated=true", null);
+    Counted revoked = new Counted(3);
+    permit(revoked, "ann", "bob");
+    cluster.as(1, "bob", "autumn").post(1, "/notebook/job/" + revoked.id, null);
+    Ways ways = new Ways(3, 1);
+    for (Counted note : List.of(restarted, lost, revoked)) {
+      note.awaitRunning();
+    }
+    permit(revoked, "ann");
+    List<JsonObject> processes = ann.processes(1);
+
+    cluster.script("kill", "3");
+    for (JsonObject process : processes) {
+      if (process.toString().matches(".*-isolated-(" + lost.id + "|" + restarted.id + ").*")) {
+        ProcessHandle.of(process.get("pid").getAsLong()).orElseThrow().destroyForcibly();
+      }
+    }
+    ways.awaitContinued();
+    ways.pass("2");
+    ways.pass("4");
+
+    ways.assertComplete();
+    lost.assertEnds("other position=1 outcome=FAILED");
+    assertEquals(List.of("1", "2"), lost.ran());
+    assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));
+
+    revoked.pass("2");
+    revoked.assertEnds("other position=2 outcome=FAILED");
+    assertEquals(List.of("1", "2"), revoked.ran());
+    assertTrue(revoked.result(1, 3), revoked.result(1, 3).contains("bob may no longer run"));
+
+    cluster.await("the second attempt", restarted::ran, ran -> ran.size() == 4);
+    restarted.pass("2");
+    restarted.pass("4");
+    restarted.assertEnds("other position=1 outcome=FAILED", "other position=5 outcome=SUCCEEDED");
+    assertEquals(List.of("1", "2", "1", "2", "3", "4", "5"), restarted.ran());
+    awaitNoProcessOf(restarted, 1);
+  }
+
+  private static void permit(Counted note, String... users) throws Exception {
+    List<String> owner = List.of("ann");
+    ann.put(
+        1,
+        "/notebook/" + note.id + "/permissions",
+        Map.of("owners", owner, "writers", owner, "runners", users, "readers", users));
+  }
+
+  @Test
+  public void aScheduledRunWithAnErrorCountsAsFailed() throws Exception {
+    Counted note = new Counted(1);
+    ann.put(1, "/notebook/" + note.id + "/paragraph/" + note.paragraphs.get(1), Map.of("text", "%sample throw no"));
+
+    note.schedule();
+
+    note.assertEnds("owner position=1 outcome=FAILED");
+    assertEquals(List.of("1"), note.ran());
+    awaitNoProcessOf(note, 1);
+    cluster.await(
+        "the result of Zeppelin's job",
+        () -> cluster.log(1),
+        log -> Pattern.compile(note.id + " (executed with result |result=)failed").matcher(log).find());
+  }
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.io.IOException;
+
+/** One run in this server's Zeppelin. Called by one thread; calls may block. */
+public interface LocalRun {
+  /** The plan of a run that starts on this server. */
+  RunPlan plan();
+
+  /** Names the processes that belong only to this run; empty if it uses the usual ones. */
+  String isolation();
+
+  /** Shows the note as running. */
+  void begin() throws IOException;
+
+  /** True if this server has lost the note. Any thread may call. */
+  boolean lost();
+
+  ParagraphState state(String paragraphId);
+
+  /** Runs the paragraph. Returns at its end, or when {@link RunControl#left} is true. */
+  Step execute(String paragraphId, RunControl control);
+
+  /** Like {@link #execute}, but asks the process for the result that another server requested. */
+  Step recover(String paragraphId, RunControl control);
+
+  /** Shows an error as the result of the paragraph. */
+  void report(String paragraphId, String error);
+
+  /** Stops the processes that belong only to this run. */
+  void stopProcesses();
+
+  /**
+   * Shows the note as not running.
+   *
+   * @param ended false if another server may continue the run
+   */
+  void end(boolean ended);
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** Access to the notes of this server's Zeppelin for their runs. Thread safe. */
+public interface LocalRuns {
+  /** True if this server's list of notes has the note. */
+  boolean listed(String noteId);
+
+  /** True while this server, and no other, may change the note. */
+  boolean owns(String noteId);
+
+  /** Gives the note an owner if it has none. Blocks. */
+  void claim(String noteId) throws IOException;
+
+  /** Prepares a run that was requested by {@link Runs#start}, or that starts again from its top. */
+  LocalRun open(Run run, Set<String> roles) throws IOException;
+
+  /** Prepares the continuation of a run that has begun. */
+  LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException;
+
+  /** See {@link Runs#schedules}. */
+  List<Schedule> schedules();
+}

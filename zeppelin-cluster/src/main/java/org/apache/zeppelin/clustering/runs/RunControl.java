@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.io.IOException;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+
+/** Calls from the execution of a paragraph to its run. Thread safe. */
+public interface RunControl {
+  /**
+   * Commits the position of the run. Call this immediately before the paragraph is sent. Blocks.
+   *
+   * @param started see {@link ParagraphState}
+   * @param first true if the process cannot have the result of an earlier execution
+   * @param process null if the paragraph goes to no process
+   * @throws IOException if the paragraph must not be sent, with a message for the user
+   */
+  void sends(String started, boolean first, RunningProcess process) throws IOException;
+
+  /** Reports that the process is executing the paragraph that this server recovers. */
+  void arrived();
+
+  /** True if a user has cancelled the run. */
+  boolean cancelled();
+
+  /** True if this server does not have the run any more. */
+  boolean left();
+}

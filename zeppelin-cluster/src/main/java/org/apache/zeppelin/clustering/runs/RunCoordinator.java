@@ -1,0 +1,550 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.servers.Drain;
+import org.apache.zeppelin.clustering.servers.RendezvousHash;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each run that has not ended a {@link RunDriver} on the owner of its note. Every server
+ * checks the runs when they change, and once a second. The records decide, so no failure of a
+ * server, and no eviction of a note, makes the cluster forget a run.
+ *
+ * <p>Life cycle: new, {@link #start() started}, {@link #close closed}. Thread safe.
+ */
+public final class RunCoordinator implements Runs, AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RunCoordinator.class);
+  private static final long CHECK_MILLIS = 1_000;
+
+  /** After this many checks without a change, any server claims the note. */
+  private static final int CHECKS_UNTIL_ANY = 2;
+
+  /** After this many checks without a change, the owner of the note cannot continue the run. */
+  private static final int CHECKS_UNTIL_FAILED = 30;
+
+  private static final long SWEEP_MILLIS = 60_000;
+
+  /** As many as Zeppelin has for runs that no caller waits for. */
+  private static final int BACKGROUND_THREADS = 50;
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final LocalRuns local;
+  private final RetryingWriter retryingWriter;
+  private final RunEntries entries;
+  private final List<Consumer<Run>> listeners = new CopyOnWriteArrayList<>();
+
+  /** The notes whose run has a driver here, or is getting one. Completed when it has none. */
+  private final Map<String, CompletableFuture<Void>> driven = new ConcurrentHashMap<>();
+
+  /** The notes whose driver is about to end. */
+  private final Set<String> ending = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> claiming = ConcurrentHashMap.newKeySet();
+  private final ExecutorService executor = DaemonThreads.cached("cluster-runs");
+  private final ExecutorService background =
+      DaemonThreads.pool("cluster-runs-background", BACKGROUND_THREADS);
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-runs-timer");
+
+  // Accessed only by the timer.
+  private Map<String, Integer> unchanged = Map.of();
+  private Set<String> unlisted = Set.of();
+
+  private Watch watch;
+
+  /**
+   * @param kept how many ended runs of each note are kept
+   */
+  public RunCoordinator(
+      Metadata metadata,
+      Servers servers,
+      LocalRuns local,
+      RetryingWriter retryingWriter,
+      int kept) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.local = local;
+    this.retryingWriter = retryingWriter;
+    this.entries = new RunEntries(metadata, kept);
+  }
+
+  /** Starts to follow the log. Call this before this server's session is opened. */
+  public void start() {
+    watch =
+        metadata.watch(
+            new MetadataListener() {
+              @Override
+              public void changed(
+                  long index, String key, Optional<Entry> before, Optional<Entry> after) {
+                if (key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty()) {
+                  check(key.substring(Keys.NOTE_PREFIX.length()), 0);
+                } else if (key.startsWith(RunEntries.STATE) && before.isEmpty()) {
+                  check(key.substring(RunEntries.STATE.length()), 0);
+                }
+              }
+            });
+    DaemonThreads.repeat(timer, this::checkAll, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    DaemonThreads.repeat(timer, this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns a builder for a run that is requested now. */
+  public Run.Builder newRun(String noteId, Run.Trigger trigger, String user) {
+    long now = System.currentTimeMillis();
+    return Run.builder(RunEntries.newId(), noteId)
+        .trigger(trigger)
+        .user(user)
+        .dueMillis(now)
+        .startMillis(now)
+        .server(servers.id());
+  }
+
+  /**
+   * Executes a new run of a note of this server on the calling thread.
+   *
+   * @return the ended run; empty if the run has left this server
+   * @throws IOException if the run may not have started, with a message for the user
+   */
+  public Optional<Run> run(Run run, LocalRun execution) throws IOException {
+    return drive(run, execution, begin(run, execution), false);
+  }
+
+  /** Like {@link #run}, but returns when the run is committed. */
+  public void runInBackground(Run run, LocalRun execution) throws IOException {
+    RunDriver driver = begin(run, execution);
+    try {
+      // The caller expects a running note, also while the run waits for a thread.
+      execution.begin();
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Run not begun, its driver tries again {}", run, e);
+    }
+    soon(background, () -> drive(run, execution, driver, false));
+  }
+
+  private RunDriver begin(Run run, LocalRun execution) throws IOException {
+    String noteId = run.noteId();
+    CompletableFuture<Void> former = driven.get(noteId);
+    if (former != null && ending.contains(noteId)) {
+      // Users may already have seen the end of the former run.
+      former.join();
+    }
+    if (driven.putIfAbsent(noteId, new CompletableFuture<>()) != null) {
+      throw new AlreadyRunningException(noteId);
+    }
+    boolean taken = false;
+    try {
+      RunDriver driver = driver(execution, execution.plan(), new RunState(run));
+      taken = driver.take(Optional.empty());
+      if (!taken) {
+        throw new AlreadyRunningException(noteId);
+      }
+      LOGGER.info("Run started {} trigger={} user={}", run, run.trigger(), run.user());
+      return driver;
+    } catch (MetadataException e) {
+      throw notStarted(e);
+    } finally {
+      if (!taken) {
+        driven.remove(noteId).complete(null);
+      }
+    }
+  }
+
+  private static IOException notStarted(MetadataException reason) {
+    return new IOException(
+        "The run may not have started. Check the note before you try again: " + reason.getMessage(),
+        reason);
+  }
+
+  private RunDriver driver(LocalRun execution, RunPlan plan, RunState state) {
+    return new RunDriver(metadata, entries, servers.requireSession(), execution, plan, state);
+  }
+
+  private Optional<Run> drive(Run run, LocalRun execution, RunDriver driver, boolean continued) {
+    String noteId = run.noteId();
+    Optional<Run> ended = Optional.empty();
+    try {
+      ended = driver.drive(continued, this::handsOver);
+      awaitApplied(driver.version());
+    } finally {
+      ending.add(noteId);
+      try {
+        execution.end(ended.isPresent());
+      } finally {
+        CompletableFuture<Void> done = driven.remove(noteId);
+        ending.remove(noteId);
+        done.complete(null);
+      }
+    }
+    if (ended.isPresent()) {
+      ended(ended.get());
+      // The run may start again from its top.
+      check(noteId, 0);
+    } else {
+      LOGGER.info("Run left to the next owner run={} note={}", run.id(), noteId);
+    }
+    return ended;
+  }
+
+  private void awaitApplied(long index) {
+    try {
+      Blocking.await(metadata.applied(index));
+    } catch (MetadataException e) {
+      LOGGER.debug("Change of a run not applied yet index={}", index, e);
+    }
+  }
+
+  /** A drain that restarts processes would stop those of the run between its paragraphs. */
+  private boolean handsOver() {
+    return servers.drain().filter(Drain.STAY::equals).isPresent() && !online().isEmpty();
+  }
+
+  private List<String> online() {
+    return metadata.local().list(Keys.SERVER_PREFIX).stream()
+        .map(entry -> entry.getValue().getServer())
+        .filter(server -> server.getState() == ServerState.ONLINE)
+        .map(ServerEntry::getId)
+        .collect(Collectors.toList());
+  }
+
+  private void ended(Run run) {
+    LOGGER.info("Run ended {}", run);
+    for (Consumer<Run> listener : listeners) {
+      try {
+        listener.accept(run);
+      } catch (RuntimeException e) {
+        LOGGER.warn("Listener failed {}", run, e);
+      }
+    }
+  }
+
+  /** Counts for how many checks each run has had the same version, owner and session. */
+  private void checkAll() {
+    Map<String, Integer> counts = new HashMap<>();
+    MetadataView view = metadata.local();
+    Optional<String> session = servers.session();
+    if (session.isPresent()) {
+      view.versions(RunEntries.STATE)
+          .forEach(
+              (noteId, version) -> {
+                long claim = view.read(Keys.note(noteId), Entry::getVersion).orElse(0L);
+                String situation = noteId + " " + version + " " + claim + " " + session.get();
+                counts.put(situation, unchanged.getOrDefault(situation, 0) + 1);
+                check(noteId, counts.get(situation));
+              });
+    }
+    unchanged = counts;
+  }
+
+  /**
+   * Does not block.
+   *
+   * @param checks how many periodic checks have found the run as it is
+   */
+  private void check(String noteId, int checks) {
+    Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
+    if (entry.isEmpty() || !local.listed(noteId)) {
+      return;
+    }
+    Optional<Entry> claim = metadata.local().get(Keys.note(noteId));
+    if (claim.isEmpty()) {
+      if ((checks >= CHECKS_UNTIL_ANY || isChosen(noteId)) && claiming.add(noteId)) {
+        soon(executor, () -> claim(noteId));
+      }
+    } else if (local.owns(noteId)) {
+      // A server that claims a note continues its run itself. A drain needs time to release it.
+      if (checks >= CHECKS_UNTIL_ANY || RunEntries.state(entry.get()).driver.isEmpty()) {
+        resume(noteId);
+      }
+    } else if (checks >= CHECKS_UNTIL_FAILED) {
+      RunState state = RunEntries.state(entry.get());
+      if (state.driver.isEmpty() || entry.get().getVersion() < claim.get().getVersion()) {
+        String owner = claim.get().getValue().getNote().getOwner();
+        fail(
+            entry.get(),
+            "Server "
+                + owner
+                + ", which has the note open, did not take over the run. Upgrade that server if"
+                + " it has an earlier release, then run the note again.");
+      }
+    }
+  }
+
+  private boolean isChosen(String noteId) {
+    return online().stream()
+        .min(Comparator.comparingDouble(server -> RendezvousHash.rank(noteId, server, 1)))
+        .filter(servers.id()::equals)
+        .isPresent();
+  }
+
+  private void claim(String noteId) {
+    try {
+      local.claim(noteId);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Note with a run not claimed, retrying note={} reason={}", noteId, e.toString());
+    } finally {
+      claiming.remove(noteId);
+    }
+  }
+
+  /** Ends a run that has no driver. Does not block. */
+  private void fail(Entry entry, String error) {
+    RunState state = RunEntries.state(entry);
+    state.restarts = false;
+    if (!state.hasEnded()) {
+      state.failed(state.sent, error);
+      state.end(false, System.currentTimeMillis());
+    }
+    whenApplied(metadata.commit(entries.end(entry.getVersion(), state)), state.run);
+  }
+
+  private void whenApplied(CompletableFuture<Result> commit, Run run) {
+    commit.whenComplete(
+        (result, failure) -> {
+          if (failure == null && result.getCode() == ResultCode.OK) {
+            ended(run);
+          }
+        });
+  }
+
+  /** Continues the run of a note that this server owns, if it has one. Does not block. */
+  public void resume(String noteId) {
+    if (entries.present(noteId).isPresent()
+        && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null) {
+      soon(executor, () -> takeOver(noteId));
+    }
+  }
+
+  private void takeOver(String noteId) {
+    Optional<Entry> entry = entries.present(noteId);
+    Runnable driving = null;
+    try {
+      if (entry.isPresent() && local.owns(noteId)) {
+        driving = takeOver(entry.get());
+      }
+    } catch (MetadataException e) {
+      LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Run not continued note={}", noteId, e);
+      if (local.owns(noteId)) {
+        fail(entry.get(), "The run was not continued: " + e.getMessage());
+      }
+    } finally {
+      if (driving == null) {
+        driven.remove(noteId).complete(null);
+      }
+    }
+    if (driving != null) {
+      driving.run();
+    }
+  }
+
+  /** Returns the work of the new driver; null if the entry has changed. */
+  private Runnable takeOver(Entry entry) throws IOException {
+    RunState state = RunEntries.state(entry);
+    Run run = state.run;
+    boolean continued = !state.driver.isEmpty();
+    Optional<RunPlan> plan = entries.plan(run.noteId());
+    if (continued && plan.isEmpty()) {
+      return null;
+    }
+    LocalRun execution =
+        continued ? local.reopen(run, plan.get(), state.isolation) : local.open(run, state.roles);
+    RunDriver driver = driver(execution, continued ? plan.get() : execution.plan(), state);
+    if (!driver.take(Optional.of(entry))) {
+      return null;
+    }
+    LOGGER.info("Run {} {}", continued ? "continued" : "started", run);
+    return () -> drive(run, execution, driver, continued);
+  }
+
+  /** True while the run of the note is executed on this server. */
+  public boolean drives(String noteId) {
+    return driven.containsKey(noteId) && !ending.contains(noteId);
+  }
+
+  /** True if the note has a run that has not ended. */
+  public boolean isRunning(String noteId) {
+    return drives(noteId) || entries.present(noteId).isPresent();
+  }
+
+  /** True if the run of the note may have sent this paragraph, and recovers it itself. */
+  public boolean recovers(String noteId, String paragraphId) {
+    return entries
+        .present(noteId)
+        .filter(entry -> RunEntries.state(entry).sent.equals(paragraphId))
+        .isPresent();
+  }
+
+  /** True if a run of the note has started for this scheduled time. */
+  public boolean hasStarted(String noteId, long dueMillis) {
+    return runsOf(noteId)
+        .anyMatch(run -> run.trigger() == Run.Trigger.SCHEDULE && run.dueMillis() == dueMillis);
+  }
+
+  /** The present run before the history, so that a run that ends meanwhile is not missed. */
+  private Stream<Run> runsOf(String noteId) {
+    Optional<Run> present = entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
+    return Stream.concat(present.stream(), history(noteId).stream());
+  }
+
+  /** Adds a run to the history that has not started. Does not block. */
+  public void notStarted(Run.Builder requested, Run.Outcome outcome, String reason) {
+    Run run =
+        requested
+            .outcome(outcome)
+            .error(reason)
+            .startMillis(0)
+            .endMillis(System.currentTimeMillis())
+            .build();
+    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), run);
+  }
+
+  /** Removes the runs of a removed note. Does not block. */
+  public void removed(String noteId) {
+    List<Command> commands = entries.removeAll(noteId);
+    if (!commands.isEmpty()) {
+      LOGGER.debug("Removing the runs of a removed note note={}", noteId);
+      retryingWriter.commit(RunEntries.STATE + noteId, commands);
+    }
+  }
+
+  /** Finds the runs of notes that an earlier release, or a server that was lost, has removed. */
+  private void sweep() {
+    Set<String> noteIds = new TreeSet<>();
+    if (servers.session().isPresent()) {
+      noteIds.addAll(notesWithHistory());
+      noteIds.addAll(metadata.local().versions(RunEntries.STATE).keySet());
+      noteIds.removeIf(noteId -> local.listed(noteId) || !isChosen(noteId));
+    }
+    // Only at the second sweep, because the list of notes follows the log with a delay.
+    noteIds.stream().filter(unlisted::contains).forEach(this::removed);
+    unlisted = noteIds;
+  }
+
+  @Override
+  public List<Run> running() {
+    return metadata.local().list(RunEntries.STATE).stream()
+        .map(entry -> RunEntries.state(entry).shown())
+        .sorted(Comparator.comparingLong(Run::startMillis))
+        .collect(Collectors.toList());
+  }
+
+  @Override
+  public Set<String> notesWithHistory() {
+    return entries.notesWithHistory();
+  }
+
+  @Override
+  public List<Run> history(String noteId) {
+    return entries.history(noteId);
+  }
+
+  @Override
+  public Optional<Run> find(String noteId, String runId) {
+    return runsOf(noteId).filter(run -> run.id().equals(runId)).findFirst();
+  }
+
+  @Override
+  public List<Schedule> schedules() {
+    return local.schedules();
+  }
+
+  /** Commits a run without a driver. The owner of the note finds it. */
+  @Override
+  public String start(String noteId, String user, Set<String> roles) throws IOException {
+    if (!local.listed(noteId)) {
+      throw new IOException("There is no note " + noteId);
+    }
+    RunState state = new RunState(newRun(noteId, Run.Trigger.CLUSTER, user).build());
+    state.roles = new TreeSet<>(roles);
+    try {
+      Result result = Blocking.await(metadata.commit(List.of(RunEntries.set(0, state, false))));
+      if (result.getCode() == ResultCode.CONFLICT) {
+        throw new AlreadyRunningException(noteId);
+      }
+      if (result.getCode() != ResultCode.OK) {
+        throw new MetadataException(result.getMessage());
+      }
+      Blocking.await(metadata.applied(result.getIndex()));
+      return state.run.id();
+    } catch (MetadataException e) {
+      throw notStarted(e);
+    }
+  }
+
+  @Override
+  public boolean cancel(String noteId, String runId) throws IOException {
+    try {
+      return metadata
+          .update(
+              Blocking.await(metadata.get(RunEntries.STATE + noteId)),
+              present ->
+                  present
+                      .filter(entry -> RunEntries.state(entry).run.id().equals(runId))
+                      .map(entry -> RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))
+                      .map(List::of)
+                      .orElse(List.of()))
+          .isPresent();
+    } catch (MetadataException e) {
+      throw new IOException("The run may not have been cancelled: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void addListener(Consumer<Run> ended) {
+    listeners.add(ended);
+  }
+
+  private static void soon(ExecutorService threads, Runnable work) {
+    try {
+      threads.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("Run left to other servers: this server stops");
+    }
+  }
+
+  @Override
+  public void close() {
+    if (watch != null) {
+      watch.close();
+    }
+    timer.shutdownNow();
+    executor.shutdownNow();
+    background.shutdownNow();
+  }
+}

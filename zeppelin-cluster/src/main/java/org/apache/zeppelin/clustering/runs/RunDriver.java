@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes one run on the owner of its note, until the run ends or leaves this server.
+ *
+ * <p>Every change of the run is a compare-and-set, and the position is committed before a paragraph
+ * is sent. A later driver changes the entry first, so an earlier one can send no further paragraph.
+ * No driver sends a paragraph that the entry names as sent.
+ *
+ * <p>One thread calls {@link #drive}. The thread of the paragraph calls {@link #sends} meanwhile.
+ */
+final class RunDriver implements RunControl {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RunDriver.class);
+  private static final long RETRY_MILLIS = 200;
+
+  private static final String UNKNOWN =
+      "The server that ran this note was lost, and it is not known whether this paragraph has run."
+          + " Check its effects, then run the note again.";
+
+  private final Metadata metadata;
+  private final RunEntries entries;
+  private final String session;
+  private final LocalRun local;
+  private final RunPlan plan;
+  private final String noteId;
+  private final String token = RunEntries.newId();
+
+  // Guarded by this.
+  private final RunState state;
+  private long version;
+
+  private volatile boolean cancelled;
+  private volatile boolean left;
+
+  /** The index of the paragraph that is being executed. */
+  private volatile int position;
+
+  /** True while the thread of a paragraph only asks for a result. */
+  private volatile boolean recovering;
+
+  private volatile boolean arrived;
+
+  /** Why the paragraph was not sent to a new process; null if there is no such reason. */
+  private volatile String replaced;
+
+  RunDriver(
+      Metadata metadata,
+      RunEntries entries,
+      String session,
+      LocalRun local,
+      RunPlan plan,
+      RunState state) {
+    this.metadata = metadata;
+    this.entries = entries;
+    this.session = session;
+    this.local = local;
+    this.plan = plan;
+    this.state = state;
+    this.noteId = state.run.noteId();
+    this.position = state.run.position();
+  }
+
+  /**
+   * Commits that this driver has the run.
+   *
+   * @param seen the entry from which the state was read; empty for a new run
+   * @return false if the entry has changed
+   * @throws MetadataException if the outcome is unknown; a later driver then takes the run
+   */
+  synchronized boolean take(Optional<Entry> seen) {
+    boolean first = state.driver.isEmpty();
+    String server = metadata.serverId();
+    if (first) {
+      state.run = state.run.toBuilder().server(server).count(plan.paragraphs().size()).build();
+      state.isolation = local.isolation();
+      state.roles = Set.of();
+    }
+    state.takeOver(token, server);
+    state.certain |= state.hasArrived(local.state(state.sent));
+    cancelled = seen.filter(RunEntries::cancelled).isPresent();
+    List<Command> commands = new ArrayList<>();
+    commands.add(RunEntries.set(EntryCommands.version(seen), state, cancelled));
+    if (first) {
+      commands.add(RunEntries.set(noteId, plan));
+    }
+    Result result = commit(commands);
+    if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
+      throw new MetadataException(result.getMessage());
+    }
+    version = result.getIndex();
+    return result.getCode() == ResultCode.OK;
+  }
+
+  /**
+   * Runs the remaining paragraphs.
+   *
+   * @param continued true if the run had another driver before
+   * @param handsOver true while this server should leave its runs to other servers
+   * @return the ended run; empty if the run has left this server
+   */
+  Optional<Run> drive(boolean continued, BooleanSupplier handsOver) {
+    if (!state.hasEnded()) {
+      try {
+        local.begin();
+        if (!continued || resume()) {
+          runParagraphs(handsOver);
+        }
+      } catch (IOException | RuntimeException e) {
+        LOGGER.warn("Run failed {}", state.run, e);
+        end(new Step(Step.Kind.REFUSED, e.getMessage() == null ? e.toString() : e.getMessage()));
+      }
+    }
+    return !left() && finish() ? Optional.of(state.run) : Optional.empty();
+  }
+
+  /** Completes what the former driver has begun. Returns true if the run goes on. */
+  private boolean resume() {
+    if (!state.sent.isEmpty()) {
+      if (!goesOnAfter(state.endOfSent(local.state(state.sent)).orElseGet(this::recover), true)) {
+        return false;
+      }
+      // A recovery has changed the execution that the note names.
+      if (!commitPosition()) {
+        return false;
+      }
+    }
+    Optional<String> ran = plan.ranMeanwhile(position, local::state);
+    if (ran.isPresent()) {
+      String error =
+          "The run was not continued after its server was lost or drained, because paragraph "
+              + ran.get()
+              + " has run meanwhile. Run the note again.";
+      if (!ran.get().equals(paragraph())) {
+        local.report(paragraph(), error);
+      }
+      end(new Step(Step.Kind.REFUSED, error));
+    }
+    return ran.isEmpty();
+  }
+
+  private Step recover() {
+    recovering = true;
+    Step step = local.recover(state.sent, this);
+    recovering = false;
+    if (state.certain || arrived || step.kind() == Step.Kind.LOST || left()) {
+      return step;
+    }
+    // A process keeps results by the id of the paragraph, also those of earlier runs.
+    local.report(state.sent, UNKNOWN);
+    return new Step(Step.Kind.LOST, UNKNOWN);
+  }
+
+  private void runParagraphs(BooleanSupplier handsOver) {
+    // At least one paragraph, so that the run proceeds even if no other server takes the note.
+    boolean mayLeave = false;
+    while (position < plan.paragraphs().size() && !cancelled()) {
+      if (mayLeave && handsOver.getAsBoolean()) {
+        commitPosition();
+        left = true;
+        return;
+      }
+      Step step = local.execute(paragraph(), this);
+      if (replaced != null && !left()) {
+        local.report(paragraph(), replaced);
+        step = new Step(Step.Kind.LOST, replaced);
+      }
+      if (!goesOnAfter(step, false)) {
+        return;
+      }
+      mayLeave = true;
+    }
+    end(position < plan.paragraphs().size() ? new Step(Step.Kind.ABORTED, "") : Step.DONE);
+  }
+
+  /** The paragraph at the position; empty at the end of the plan. */
+  private String paragraph() {
+    return position < plan.paragraphs().size() ? plan.paragraphs().get(position) : "";
+  }
+
+  /** Moves to the next paragraph, or decides the outcome. */
+  private synchronized boolean goesOnAfter(Step step, boolean recovered) {
+    if (left()) {
+      return false;
+    }
+    Step.Kind kind = step.kind();
+    boolean passes =
+        kind == Step.Kind.PASSED
+            || (plan.goesOn() && (kind == Step.Kind.ERROR || kind == Step.Kind.ABORTED));
+    if (kind == Step.Kind.DONE || (passes && !cancelled())) {
+      if (passes) {
+        state.failed(paragraph(), step.error());
+      }
+      position++;
+      return true;
+    }
+    boolean machineLost =
+        kind == Step.Kind.LOST
+            && (recovered
+                || replaced != null
+                || !state.managers.values().stream().allMatch(this::isOpen));
+    state.restarts = machineLost && !cancelled() && state.run.attempt() <= plan.restarts();
+    end(step);
+    return false;
+  }
+
+  private synchronized void end(Step last) {
+    boolean done = last.kind() == Step.Kind.DONE;
+    boolean aborted = !done && (last.kind() == Step.Kind.ABORTED || cancelled());
+    if (!done && !aborted) {
+      state.failed(paragraph(), last.error());
+    }
+    state.moveTo(position);
+    state.end(aborted, System.currentTimeMillis());
+  }
+
+  private synchronized boolean commitPosition() {
+    state.moveTo(position);
+    return commitState();
+  }
+
+  /** Returns true if this driver has moved the run into the history. */
+  private synchronized boolean finish() {
+    if (!state.isolation.isEmpty()) {
+      // Only the driver that has committed the outcome may stop the processes.
+      if (!commitState()) {
+        return false;
+      }
+      local.stopProcesses();
+    }
+    return change(
+        () -> {
+          state.restarts &= !cancelled;
+          return entries.end(version, state);
+        });
+  }
+
+  @Override
+  public synchronized void sends(String started, boolean first, RunningProcess process)
+      throws IOException {
+    if (recovering) {
+      return;
+    }
+    if (process != null && state.lostPredecessor(process, this::isOpen)) {
+      replaced =
+          "The run was lost: interpreter process "
+              + process.interpreterGroupId()
+              + " has ended with its server, and with it the variables of earlier paragraphs. Run"
+              + " the note again.";
+      throw new IOException(replaced);
+    }
+    state.moveTo(position);
+    state.sent = paragraph();
+    state.started = started;
+    state.certain = first;
+    if (process != null) {
+      state.epochs.put(process.interpreterGroupId(), process.epoch());
+      state.managers.put(process.interpreterGroupId(), process.managerSession());
+    }
+    if (!commitState()) {
+      throw new IOException("The paragraph was not run: another server continues the run");
+    }
+    if (cancelled) {
+      throw new IOException("The run was cancelled before this paragraph began");
+    }
+  }
+
+  private boolean isOpen(String managerSession) {
+    return metadata.local().session(managerSession).isPresent();
+  }
+
+  @Override
+  public void arrived() {
+    arrived = true;
+  }
+
+  @Override
+  public boolean cancelled() {
+    if (!cancelled
+        && entries
+            .present(noteId)
+            .filter(entry -> RunEntries.cancelled(entry) && isOwn(entry))
+            .isPresent()) {
+      cancelled = true;
+    }
+    return cancelled;
+  }
+
+  private boolean isOwn(Entry entry) {
+    return RunEntries.state(entry).driver.equals(token);
+  }
+
+  @Override
+  public boolean left() {
+    if (!left && (local.lost() || Thread.currentThread().isInterrupted())) {
+      left = true;
+    }
+    return left;
+  }
+
+  private boolean commitState() {
+    return change(() -> List.of(RunEntries.set(version, state, cancelled)));
+  }
+
+  /** Repeats the commit until it is applied, or until this driver has lost the run. */
+  private boolean change(Supplier<List<Command>> commands) {
+    while (!left()) {
+      try {
+        Result result = commit(commands.get());
+        if (result.getCode() == ResultCode.OK) {
+          version = result.getIndex();
+          return true;
+        }
+        Entry current = result.getCurrent();
+        if (current != null && current.getKey().startsWith(RunEntries.STATE) && isOwn(current)) {
+          // A user has cancelled the run, or an attempt without an answer was applied.
+          version = current.getVersion();
+          cancelled |= RunEntries.cancelled(current);
+        } else if (state.hasEnded() && entries.isInHistory(state.run)) {
+          return true;
+        } else {
+          left = true;
+        }
+      } catch (MetadataException e) {
+        LOGGER.info("Run not committed, retrying {} reason={}", state.run, e.getMessage());
+        pause();
+      }
+    }
+    return false;
+  }
+
+  private Result commit(List<Command> commands) {
+    List<Command> fenced = new ArrayList<>(commands);
+    fenced.add(0, EntryCommands.requireSession(session));
+    return Blocking.await(metadata.commit(fenced));
+  }
+
+  /** The log index of the last change by this driver. */
+  synchronized long version() {
+    return version;
+  }
+
+  private static void pause() {
+    try {
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

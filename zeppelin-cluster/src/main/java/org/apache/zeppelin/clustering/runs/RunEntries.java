@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+
+/**
+ * Reads and changes the entries of runs. Thread safe.
+ *
+ * <p>The entries lock nothing: their first text is JSON. Every format can store them, and former
+ * releases do not read them. They belong to no session.
+ */
+final class RunEntries {
+  /** The {@link RunState} of a note. Its second text says whether the run was cancelled. */
+  static final String STATE = Keys.LOCK_PREFIX + "run/";
+
+  private static final String PLAN = Keys.LOCK_PREFIX + "run-plan/";
+
+  /** Followed by the ids of the note and the run. */
+  private static final String ENDED = Keys.LOCK_PREFIX + "ran/";
+
+  private static final String CANCELLED = "cancelled";
+  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
+  private final Metadata metadata;
+  private final int kept;
+
+  /**
+   * @param kept how many ended runs of each note are kept
+   */
+  RunEntries(Metadata metadata, int kept) {
+    this.metadata = metadata;
+    this.kept = kept;
+  }
+
+  static String newId() {
+    return UUID.randomUUID().toString().replace("-", "");
+  }
+
+  Optional<Entry> present(String noteId) {
+    return metadata.local().get(STATE + noteId);
+  }
+
+  static RunState state(Entry entry) {
+    return read(entry, RunState.class);
+  }
+
+  static boolean cancelled(Entry entry) {
+    return entry.getValue().getLock().getOwnerSession().equals(CANCELLED);
+  }
+
+  Optional<RunPlan> plan(String noteId) {
+    return metadata.local().get(PLAN + noteId).map(entry -> read(entry, RunPlan.class));
+  }
+
+  /** Newest first. */
+  List<Run> history(String noteId) {
+    return ended(noteId).stream().map(entry -> read(entry, Run.class)).collect(Collectors.toList());
+  }
+
+  private List<Entry> ended(String noteId) {
+    List<Entry> entries = new ArrayList<>(metadata.local().list(ENDED + noteId + "/"));
+    entries.sort(Comparator.comparingLong(Entry::getVersion).reversed());
+    return entries;
+  }
+
+  /** True if the history has exactly this run. The read is linearizable. */
+  boolean isInHistory(Run run) {
+    return Blocking.await(metadata.get(key(run)))
+        .filter(entry -> entry.getValue().equals(value(run, "")))
+        .isPresent();
+  }
+
+  Set<String> notesWithHistory() {
+    return metadata.local().versions(ENDED).keySet().stream()
+        .map(name -> name.substring(0, name.lastIndexOf('/')))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  static Command set(long version, RunState state, boolean cancelled) {
+    return EntryCommands.set(
+        STATE + state.run.noteId(), version, value(state, cancelled ? CANCELLED : ""));
+  }
+
+  static Command set(String noteId, RunPlan plan) {
+    return Command.put(new PutCommand(PLAN + noteId, value(plan, "")));
+  }
+
+  /** Moves this version of a run into the history, and adds its next attempt if it has one. */
+  List<Command> end(long version, RunState state) {
+    String noteId = state.run.noteId();
+    List<Command> commands = new ArrayList<>();
+    commands.add(
+        state.restarts
+            ? set(version, state.again(newId(), metadata.serverId()), false)
+            : EntryCommands.remove(STATE + noteId, version));
+    commands.add(EntryCommands.remove(PLAN + noteId));
+    commands.addAll(addToHistory(state.run));
+    return commands;
+  }
+
+  /** Also removes the oldest runs. */
+  List<Command> addToHistory(Run run) {
+    List<Command> commands = new ArrayList<>();
+    commands.add(EntryCommands.set(key(run), 0, value(run, "")));
+    ended(run.noteId()).stream()
+        .skip(kept - 1L)
+        .forEach(old -> commands.add(EntryCommands.remove(old.getKey())));
+    return commands;
+  }
+
+  /** Removes all entries of a note. Returns no commands if it has none. */
+  List<Command> removeAll(String noteId) {
+    List<Command> commands = new ArrayList<>();
+    if (present(noteId).isPresent()) {
+      commands.add(EntryCommands.remove(STATE + noteId));
+      commands.add(EntryCommands.remove(PLAN + noteId));
+    }
+    ended(noteId).forEach(old -> commands.add(EntryCommands.remove(old.getKey())));
+    return commands;
+  }
+
+  private static String key(Run run) {
+    return ENDED + run.noteId() + "/" + run.id();
+  }
+
+  private static EntryValue value(Object content, String flag) {
+    return EntryValue.lock(new LockEntry(GSON.toJson(content), flag));
+  }
+
+  private static <T> T read(Entry entry, Class<T> type) {
+    return GSON.fromJson(entry.getValue().getLock().getOwner(), type);
+  }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+
+/**
+ * The part of a run that changes, with the rules for its changes. It has no clock, thread or socket.
+ * Not thread safe. The names of the fields, and of those of {@link Run}, are stored as JSON.
+ */
+final class RunState {
+  private static final int ERROR_CHARS = 300;
+  private static final int SERVERS = 20;
+
+  /** Has an outcome while the processes of the run are being stopped. */
+  Run run;
+
+  /** Identifies the one {@link RunDriver} that may change the state; empty before the first. */
+  String driver = "";
+
+  /** The roles with which the run was requested, until its first driver has it. */
+  Set<String> roles = Set.of();
+
+  /** See {@link LocalRun#isolation}. */
+  String isolation = "";
+
+  /** The paragraph at the position if it may have been sent; otherwise empty. */
+  String sent = "";
+
+  /** Identifies the execution of that paragraph. */
+  String started = "";
+
+  /** True if a result of that paragraph in its process can only be the one of this execution. */
+  boolean certain;
+
+  /** The epoch of each process that the run has used, by interpreter group. */
+  Map<String, Long> epochs = new TreeMap<>();
+
+  /** The session of the manager of each of these processes. */
+  Map<String, String> managers = new TreeMap<>();
+
+  /** True if the run has failed, and starts again from its top. */
+  boolean restarts;
+
+  RunState(Run run) {
+    this.run = run;
+  }
+
+  /** Gives the run to a driver on this server. */
+  void takeOver(String token, String server) {
+    List<String> servers = new ArrayList<>(run.continuedOn());
+    if (!server.equals(servers.isEmpty() ? run.server() : servers.get(servers.size() - 1))) {
+      servers.add(server);
+    }
+    int from = Math.max(0, servers.size() - SERVERS);
+    run = run.toBuilder().continuedOn(servers.subList(from, servers.size())).build();
+    driver = token;
+  }
+
+  /** Moves to a paragraph that was not sent. */
+  void moveTo(int position) {
+    run = run.toBuilder().position(position).build();
+    sent = "";
+    started = "";
+    certain = false;
+  }
+
+  /** The end of the sent paragraph, if the note has it. The note may show an earlier execution. */
+  Optional<Step> endOfSent(ParagraphState stored) {
+    return stored.started().equals(started) ? stored.end() : Optional.empty();
+  }
+
+  /** True if the note proves that the sent paragraph has arrived in its process. */
+  boolean hasArrived(ParagraphState stored) {
+    return !sent.isEmpty() && stored.running();
+  }
+
+  /**
+   * True if the run has used another process of the group, whose manager was lost. That process has
+   * taken the variables of the run with it.
+   */
+  boolean lostPredecessor(RunningProcess process, Predicate<String> sessionOpen) {
+    String group = process.interpreterGroupId();
+    return epochs.getOrDefault(group, process.epoch()) != process.epoch()
+        && !sessionOpen.test(managers.get(group));
+  }
+
+  /** Keeps the first failure. */
+  void failed(String paragraphId, String error) {
+    if (!hasFailed()) {
+      String line = error.lines().filter(text -> !text.isBlank()).findFirst().orElse("Error");
+      int[] start = line.strip().codePoints().limit(ERROR_CHARS).toArray();
+      run =
+          run.toBuilder()
+              .failedParagraph(paragraphId)
+              .error(new String(start, 0, start.length))
+              .build();
+    }
+  }
+
+  private boolean hasFailed() {
+    return !run.error().isEmpty();
+  }
+
+  /** Decides the outcome. */
+  void end(boolean cancelled, long nowMillis) {
+    Run.Outcome outcome = hasFailed() ? Run.Outcome.FAILED : Run.Outcome.SUCCEEDED;
+    run =
+        run.toBuilder()
+            .outcome(cancelled ? Run.Outcome.CANCELLED : outcome)
+            .endMillis(nowMillis)
+            .build();
+  }
+
+  boolean hasEnded() {
+    return run.outcome() != Run.Outcome.RUNNING;
+  }
+
+  /** The run as users see it while it has a record. */
+  Run shown() {
+    return run.toBuilder().outcome(Run.Outcome.RUNNING).endMillis(0).build();
+  }
+
+  /** The state of the next attempt. */
+  RunState again(String id, String server) {
+    return new RunState(
+        Run.builder(id, run.noteId())
+            .user(run.user())
+            .trigger(run.trigger())
+            .dueMillis(run.dueMillis())
+            .startMillis(run.endMillis())
+            .server(server)
+            .attempt(run.attempt() + 1)
+            .build());
+  }
+}

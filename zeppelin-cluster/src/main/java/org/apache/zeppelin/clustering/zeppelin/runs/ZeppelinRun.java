@@ -1,0 +1,480 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.zeppelin.runs;
+
+import java.io.IOException;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.runs.LocalRun;
+import org.apache.zeppelin.clustering.runs.ParagraphState;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunPlan;
+import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.threads.MonitorWait;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
+import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
+import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.InterpreterResultMessage;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Executes the paragraphs of one run so that users see the same as with Zeppelin's own loops. */
+@TouchesZeppelin("run a whole note paragraph by paragraph")
+final class ZeppelinRun implements LocalRun {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinRun.class);
+
+  /** A local property of any paragraph of a scheduled note. */
+  private static final String RESTARTS = "cronRestarts";
+
+  private static final long CHECK_MILLIS = 100;
+
+  /** While the status of a paragraph is about to change. */
+  private static final long SOON_MILLIS = 2;
+
+  /** As in a stored note, which has no time zone. So the text is the same on all servers. */
+  private static final DateTimeFormatter STAMP =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
+
+  private final ZeppelinRuns runs;
+  private final Note note;
+  private final Run run;
+  private final AuthenticationInfo user;
+  private final RunSetup setup;
+  private final boolean isolated;
+
+  /** Empty for a run that has begun on another server. */
+  private final List<String> paragraphIds = new ArrayList<>();
+
+  private final Map<String, PageParagraph> page = new HashMap<>();
+
+  /** Takes back the browser's content of each paragraph that the run has not reached. */
+  private final Map<String, Runnable> unreached = new HashMap<>();
+
+  private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
+  private boolean continued;
+  private boolean begun;
+
+  ZeppelinRun(
+      ZeppelinRuns runs,
+      Note note,
+      Run run,
+      AuthenticationInfo user,
+      RunSetup setup,
+      boolean isolated) {
+    this.runs = runs;
+    this.note = note;
+    this.run = run;
+    this.user = user;
+    this.setup = setup;
+    this.isolated = isolated;
+  }
+
+  /** Adds a paragraph to a new run. */
+  void add(String paragraphId) {
+    paragraphIds.add(paragraphId);
+  }
+
+  void add(String paragraphId, PageParagraph content) {
+    add(paragraphId);
+    page.put(paragraphId, content);
+  }
+
+  void use(RunSetup.Parameters values) {
+    parameters = values;
+  }
+
+  /** Prepares a run that has begun on another server. */
+  void continues() {
+    continued = true;
+    for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
+      // The note was saved while a paragraph had the parameters of the run.
+      if (!parameters.given.isEmpty()
+          && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
+        paragraph.settings.setParams(
+            parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
+      }
+    }
+  }
+
+  @Override
+  public RunPlan plan() {
+    // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
+    boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
+    return new RunPlan(paragraphIds, this::state, goesOn, restarts(), runs.text(setup));
+  }
+
+  private int restarts() {
+    if (run.trigger() != Run.Trigger.SCHEDULE) {
+      return 0;
+    }
+    for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
+      String value = paragraph.getLocalProperties().get(RESTARTS);
+      if (value != null && value.matches("[0-9]{1,2}")) {
+        return Integer.parseInt(value);
+      } else if (value != null) {
+        LOGGER.warn("{} ignored, it must be a number from 0 to 99 note={}", RESTARTS, note.getId());
+      }
+    }
+    return 0;
+  }
+
+  private boolean isPersonal() {
+    return setup.mode == RunSetup.Mode.PAGE && note.isPersonalizedMode();
+  }
+
+  @Override
+  public String isolation() {
+    return isolated ? setup.startTime : "";
+  }
+
+  @Override
+  public void begin() throws IOException {
+    if (begun) {
+      return;
+    }
+    if (setup.mode == RunSetup.Mode.NOTE) {
+      note.setIsolatedMode(isolated);
+      note.setStartTime(setup.startTime);
+    }
+    if (setup.mode != RunSetup.Mode.CALL) {
+      note.setRunning(true);
+    }
+    begun = true;
+  }
+
+  /**
+   * Saves the texts of the browser. Call this before the run is committed, because the next owner
+   * runs the saved texts.
+   */
+  void savePage() throws IOException {
+    page.forEach(
+        (id, content) -> {
+          Paragraph paragraph = note.getParagraph(id);
+          if (paragraph != null && !content.isIn(paragraph)) {
+            unreached.put(id, content.applyForNow(paragraph));
+          }
+        });
+    if (!unreached.isEmpty()) {
+      runs.save(note, user);
+    }
+  }
+
+  /** Zeppelin changes only the paragraphs that a run reaches. */
+  void takeBackPage() {
+    if (!unreached.isEmpty()) {
+      unreached.values().forEach(Runnable::run);
+      unreached.clear();
+      runs.changed(note);
+    }
+  }
+
+  @Override
+  public boolean lost() {
+    return note.isRemoved() || runs.hasLost(note.getId());
+  }
+
+  @Override
+  public ParagraphState state(String paragraphId) {
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    if (paragraph == null) {
+      return new ParagraphState("", "", false, null);
+    }
+    Date started = paragraph.getDateStarted();
+    Date finished = paragraph.getDateFinished();
+    // Zeppelin reads a waiting paragraph as ABORT.
+    boolean ended =
+        paragraph.getStatus().isCompleted()
+            && started != null
+            && finished != null
+            && finished.compareTo(started) >= 0;
+    return new ParagraphState(
+        stamp(started),
+        stamp(finished),
+        paragraph.getStatus().isRunning(),
+        ended ? step(paragraph) : null);
+  }
+
+  private static String stamp(Date date) {
+    return date == null ? "" : STAMP.format(date.toInstant().atZone(ZoneId.systemDefault()));
+  }
+
+  @Override
+  public Step execute(String paragraphId, RunControl control) {
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    if (paragraph == null) {
+      return new Step(Step.Kind.REFUSED, "The note has no paragraph " + paragraphId + " any more");
+    }
+    if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
+      return Step.DONE;
+    }
+    Optional<String> refusal = refusal();
+    if (refusal.isPresent()) {
+      report(paragraphId, refusal.get());
+      return new Step(Step.Kind.REFUSED, refusal.get());
+    }
+    unreached.remove(paragraphId);
+    Paragraph executed = prepare(paragraph);
+    Map<String, Object> former = paragraph.settings.getParams();
+    try {
+      boolean found = true;
+      if (setup.mode == RunSetup.Mode.NOTE) {
+        if (!parameters.given.isEmpty()) {
+          paragraph.settings.setParams(parameters.given);
+        }
+        found = useSchedulerOfNote(paragraph);
+      }
+      boolean first = isolated || (executed.getDateStarted() == null && !isPersonal());
+      Execution execution = new Execution(executed, control, first);
+      Step step =
+          execution.await(
+              () -> note.run(paragraphId, null, false, isPersonal() ? user.getUser() : null));
+      return found ? step : new Step(Step.Kind.PASSED, error(executed));
+    } finally {
+      if (setup.mode == RunSetup.Mode.NOTE) {
+        paragraph.settings.setParams(former);
+      }
+    }
+  }
+
+  private Optional<String> refusal() {
+    if (continued && setup.tooLarge) {
+      return Optional.of(
+          "The run was not continued on another server, because its parameters exceed "
+              + ClusterSettings.RUN_PARAMETERS
+              + ". Run the note again.");
+    }
+    boolean checks = setup.permitted && (continued || setup.mode == RunSetup.Mode.PAGE);
+    return checks && !runs.mayRun(note.getId(), user)
+        ? Optional.of(
+            "The run has stopped, because user " + user.getUser() + " may no longer run this note.")
+        : Optional.empty();
+  }
+
+  /** Returns the copy of the paragraph that runs. */
+  private Paragraph prepare(Paragraph paragraph) {
+    Optional<PageParagraph> content = Optional.ofNullable(page.get(paragraph.getId()));
+    content.ifPresent(sent -> sent.applyTo(paragraph));
+    if (setup.mode != RunSetup.Mode.CALL) {
+      paragraph.setAuthenticationInfo(user);
+    } else if (continued) {
+      paragraph.setAuthenticationInfo(
+          runs.withPresentRoles(setup.users.getOrDefault(paragraph.getId(), user.getUser())));
+    }
+    if (!isPersonal()) {
+      return paragraph;
+    }
+    Paragraph own = paragraph.getUserParagraph(user.getUser());
+    content.ifPresent(sent -> sent.applyTo(own));
+    own.setAuthenticationInfo(user);
+    return own;
+  }
+
+  /** Returns false if the paragraph has no interpreter. */
+  private boolean useSchedulerOfNote(Paragraph paragraph) {
+    try {
+      Interpreter interpreter = paragraph.getBindedInterpreter();
+      if (interpreter != null) {
+        interpreter.setProperty(".execution.mode", "note");
+        interpreter.setProperty(".noteId", note.getId());
+      }
+      return true;
+    } catch (InterpreterNotFoundException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public Step recover(String paragraphId, RunControl control) {
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    if (paragraph == null) {
+      return execute(paragraphId, control);
+    }
+    Paragraph executed = prepare(paragraph);
+    if (setup.mode == RunSetup.Mode.NOTE) {
+      useSchedulerOfNote(executed);
+    }
+    Execution execution = new Execution(executed, control, false);
+    execution.recovers = true;
+    return execution.await(() -> runs.recovery().continueRun(note.getId(), executed));
+  }
+
+  private Step step(Paragraph paragraph) {
+    if (paragraph.getStatus() == Job.Status.FINISHED) {
+      return Step.DONE;
+    }
+    if (paragraph.getStatus() == Job.Status.ABORT) {
+      return runs.isStopping()
+          ? new Step(Step.Kind.LOST, "The run was lost: its server has stopped")
+          : new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
+    }
+    String error = error(paragraph);
+    return new Step(Recovery.isLoss(error) ? Step.Kind.LOST : Step.Kind.ERROR, error);
+  }
+
+  /** The last part of the result, because the output precedes the error. */
+  private static String error(Paragraph paragraph) {
+    InterpreterResult result = paragraph.getReturn();
+    List<InterpreterResultMessage> parts = result == null ? List.of() : result.message();
+    for (int i = parts.size() - 1; i >= 0; i--) {
+      String text = parts.get(i).getData();
+      if (text != null && !text.isBlank()) {
+        return text;
+      }
+    }
+    return Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed");
+  }
+
+  @Override
+  public void report(String paragraphId, String error) {
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    if (paragraph != null) {
+      runs.recovery()
+          .fail(isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph, error);
+    }
+  }
+
+  @Override
+  public void stopProcesses() {
+    // Also for a run whose outcome another server has committed.
+    note.setIsolatedMode(true);
+    note.setStartTime(setup.startTime);
+    try {
+      for (InterpreterSetting setting : note.getUsedInterpreterSettings()) {
+        setting.closeInterpreters(note.getExecutionContext());
+      }
+    } catch (RuntimeException e) {
+      LOGGER.warn("Interpreters of a run not closed {}", run, e);
+    }
+    ZeppelinRuns.paragraphs(note).forEach(paragraph -> paragraph.setInterpreter(null));
+    // This server's Zeppelin knows only the processes that it has used itself.
+    runs.stopProcesses("-isolated-" + note.getId() + "-" + setup.startTime);
+  }
+
+  @Override
+  public void end(boolean ended) {
+    if (!ended) {
+      // Without a message to the browsers, for which the run goes on.
+      note.getInfo().remove("isRunning");
+      return;
+    }
+    takeBackPage();
+    if (setup.mode == RunSetup.Mode.NOTE) {
+      note.setIsolatedMode(false);
+      note.clearStartTime();
+    }
+    if (setup.mode != RunSetup.Mode.CALL) {
+      note.setRunning(false);
+    }
+    if (isolated || !parameters.given.isEmpty()) {
+      // The stored note still names the processes of the run, or has its parameters.
+      runs.changed(note);
+    }
+  }
+
+  /** The execution of one paragraph. Zeppelin's thread for the paragraph calls it too. */
+  final class Execution {
+    private final Paragraph paragraph;
+    private final RunControl control;
+    private final boolean first;
+    private boolean recovers;
+    private boolean returned;
+
+    private Execution(Paragraph paragraph, RunControl control, boolean first) {
+      this.paragraph = paragraph;
+      this.control = control;
+      this.first = first;
+    }
+
+    boolean isOf(Paragraph other) {
+      return paragraph == other;
+    }
+
+    /** See {@link RunControl#sends}. */
+    void sends(RunningProcess process) throws IOException {
+      try {
+        control.sends(stamp(paragraph.getDateStarted()), first, process);
+      } catch (IOException e) {
+        if (control.cancelled()) {
+          QueuedRun.cancel(paragraph);
+        }
+        throw e;
+      }
+    }
+
+    /** Called when the paragraph has its result. Zeppelin sets the status a moment later. */
+    synchronized void returned() {
+      returned = true;
+      notifyAll();
+      forgetIfLeft();
+    }
+
+    /** Until its paragraph has returned, an execution must be there to refuse that it is sent. */
+    private synchronized void forgetIfLeft() {
+      if (returned && control.left()) {
+        runs.executions().remove(note.getId(), this);
+      }
+    }
+
+    private Step await(Runnable start) {
+      runs.executions().put(note.getId(), this);
+      start.run();
+      boolean aborted = false;
+      while (!paragraph.getStatus().isCompleted()) {
+        if (control.left()) {
+          forgetIfLeft();
+ return Step.DONE;
+        }
+        if (paragraph.getStatus().isRunning()) {
+          control.arrived();
+          recovers = false;
+        }
+        if (!aborted && control.cancelled()) {
+          aborted = true;
+          cancel();
+        }
+        pause();
+      }
+      runs.executions().remove(note.getId(), this);
+      // Zeppelin holds this lock from the last status until it has saved the result.
+      synchronized (paragraph) {
+        return step(paragraph);
+      }
+    }
+
+    private void cancel() {
+      try {
+        if (QueuedRun.is(paragraph)) {
+          QueuedRun.cancel(paragraph);
+        } else {
+          paragraph.abort();
+        }
+      } catch (RuntimeException e) {
+        LOGGER.warn("Paragraph of a cancelled run not cancelled {}", run, e);
+      }
+    }
+
+    private synchronized void pause() {
+      boolean before = returned;
+      long millis = before || recovers ? SOON_MILLIS : CHECK_MILLIS;
+      MonitorWait.until(this, () -> returned != before, millis, System::nanoTime);
+    }
+  }
+}

@@ -1,0 +1,516 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.zeppelin.runs;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
+import org.apache.zeppelin.clustering.runs.LocalRun;
+import org.apache.zeppelin.clustering.runs.LocalRuns;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.runs.RunPlan;
+import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
+import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Notebook;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.service.ServiceCallback;
+import org.apache.zeppelin.service.ServiceContext;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces Zeppelin's loops over the paragraphs of a note by runs of the cluster. Thread safe. The
+ * methods that start a run must be called on the owner of the note.
+ */
+@TouchesZeppelin("run a whole note as state of the cluster")
+public final class ZeppelinRuns implements LocalRuns {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinRuns.class);
+  private static final Gson GSON = new GsonBuilder().serializeNulls().create();
+  private static final DateTimeFormatter START_TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
+  private static final long END_CHECK_MILLIS = 100;
+
+  /** The parts of this server that runs need. They are created after this class. */
+  public interface Member {
+    OpenNotes openNotes();
+
+    DelayedSaves delayedSaves();
+
+    Recovery recovery();
+
+    ZeppelinNotes localNotes();
+
+    InterpreterCluster processes();
+
+    /** True when this server has begun to stop its interpreter processes. */
+    boolean isStopping();
+
+    List<Schedule> schedules();
+  }
+
+  private final ClusterServices services;
+  private final ZeppelinRelease zeppelin;
+  private final Notebook notebook;
+  private final NoteRights rights;
+  private final Function<String, Set<String>> roles;
+  private final Member member;
+  private final RunCoordinator coordinator;
+  private final Optional<ZeppelinCipher> cipher;
+
+  /** By note. */
+  private final Map<String, ZeppelinRun.Execution> executions = new ConcurrentHashMap<>();
+
+  /**
+   * @param roles returns the current roles of a user, as a new set
+   */
+  public ZeppelinRuns(
+      ClusterServices services,
+      ZeppelinRelease zeppelin,
+      Notebook notebook,
+      NoteRights rights,
+      Function<String, Set<String>> roles,
+      Member member) {
+    this.services = services;
+    this.zeppelin = zeppelin;
+    this.notebook = notebook;
+    this.rights = rights;
+    this.roles = roles;
+    this.member = member;
+    this.cipher = ZeppelinCipher.of(services.settings().zeppelin().getCredentialsEncryptKey());
+    this.coordinator =
+        new RunCoordinator(
+            services.metadata(),
+            services.servers(),
+            this,
+            services.retries()::submit,
+            services.settings().runsKept());
+  }
+
+  public RunCoordinator coordinator() {
+    return coordinator;
+  }
+
+  /**
+   * Runs a note for Zeppelin's REST API. A blocking call returns at the end of the run, on whichever
+   * server that is. As in Zeppelin, an error in a paragraph does not fail the call.
+   */
+  public void runAll(
+      Note note,
+      AuthenticationInfo user,
+      boolean blocking,
+      boolean isolated,
+      Map<String, Object> parameters)
+      throws IOException {
+    Run run = coordinator.newRun(note.getId(), Run.Trigger.REST, user.getUser()).build();
+    ZeppelinRun execution = wholeNote(note, run, user, isolated, parameters);
+    if (!blocking) {
+      coordinator.runInBackground(run, execution);
+      return;
+    }
+    Optional<Run> ended = coordinator.run(run, execution);
+    if (ended.isEmpty()) {
+      awaitEnd(run);
+    } else if (lacksParagraph(note, ended.get())) {
+      throw new IOException(ended.get().error());
+    }
+  }
+
+  private static boolean lacksParagraph(Note note, Run run) {
+    return !run.failedParagraph().isEmpty() && note.getParagraph(run.failedParagraph()) == null;
+  }
+
+  private void awaitEnd(Run run) throws IOException {
+    // Otherwise a drain could not release the note.
+    member.openNotes().endUseByRequest();
+    try {
+      while (coordinator
+          .find(run.noteId(), run.id())
+          .filter(present -> present.outcome() == Run.Outcome.RUNNING)
+          .isPresent()) {
+        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("This server is stopping. Another server continues the run", e);
+    }
+  }
+
+  /**
+   * Runs a note for a browser, until the run ends or leaves this server.
+   *
+   * @param sent the paragraphs of the browser; null to run the saved ones
+   * @param callback shows errors to the user
+   * @return false if the run has stopped before its last paragraph
+   */
+  public boolean runPage(
+      String noteId,
+      List<Map<String, Object>> sent,
+      ServiceContext context,
+      ServiceCallback<Paragraph> callback)
+      throws IOException {
+    AuthenticationInfo user = context.getAutheInfo();
+    try {
+      Note note = note(noteId);
+      Run run = coordinator.newRun(noteId, Run.Trigger.BROWSER, user.getUser()).build();
+      Optional<Run> ended =
+          sent == null
+              ? coordinator.run(run, wholeNote(note, run, user, false, Map.of()))
+              : runPage(note, run, user, sent);
+      if (ended.isPresent() && lacksParagraph(note, ended.get())) {
+        throw new IOException(ended.get().error());
+      }
+      return sent == null || ended.filter(end -> end.position() < end.count()).isEmpty();
+    } catch (IOException e) {
+      callback.onFailure(e, context);
+      return false;
+    }
+  }
+
+  private Optional<Run> runPage(
+      Note note, Run run, AuthenticationInfo user, List<Map<String, Object>> sent)
+      throws IOException {
+    if (coordinator.isRunning(note.getId())) {
+      throw new AlreadyRunningException(note.getId());
+    }
+    RunSetup setup = new RunSetup(RunSetup.Mode.PAGE);
+    setup.permitted = true;
+    ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, false);
+    for (Map<String, Object> paragraph : sent) {
+      if (paragraph.get("id") != null) {
+        execution.add((String) paragraph.get("id"), new PageParagraph(paragraph));
+      }
+    }
+    try {
+      execution.savePage();
+      return coordinator.run(run, execution);
+    } catch (AlreadyRunningException e) {
+      execution.takeBackPage();
+      throw e;
+    }
+  }
+
+  /**
+   * Starts a run for {@code z.runNote}. As in Zeppelin, each paragraph runs as its last user.
+   *
+   * @param caller the paragraph that makes the call; it is left out
+   * @return false if Zeppelin must handle the call, because the note is missing or already running
+   */
+  public boolean runCalled(String noteId, String caller) throws IOException {
+    if (!owns(noteId) || !listed(noteId)) {
+      return false;
+    }
+    Note note = note(noteId);
+    List<Paragraph> paragraphs = paragraphs(note);
+    paragraphs.removeIf(paragraph -> paragraph.getId().equals(caller));
+    String name = paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0));
+    Run run = coordinator.newRun(noteId, Run.Trigger.PARAGRAPH, name).build();
+    RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
+    AuthenticationInfo user = withPresentRoles(name);
+    setup.permitted = mayRun(noteId, user);
+    ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, false);
+    for (Paragraph paragraph : paragraphs) {
+      execution.add(paragraph.getId());
+      if (!userOf(paragraph).equals(name)) {
+        setup.users.put(paragraph.getId(), userOf(paragraph));
+      }
+    }
+    try {
+      coordinator.runInBackground(run, execution);
+      return true;
+    } catch (AlreadyRunningException e) {
+      return false;
+    }
+  }
+
+  private static String userOf(Paragraph paragraph) {
+    return paragraph.getUser() == null ? anonymous() : paragraph.getUser();
+  }
+
+  private static String anonymous() {
+    return AuthenticationInfo.ANONYMOUS.getUser();
+  }
+
+  /**
+   * Runs a note for its schedule, until the run ends or leaves this server.
+   *
+   * @return the result for Zeppelin's metric of scheduled jobs
+   */
+  public String runScheduled(String noteId, long dueMillis) {
+    if (coordinator.hasStarted(noteId, dueMillis)) {
+      // A lost server has committed the run, but sent no paragraph.
+      return "continued";
+    }
+    Run.Builder run = scheduled(noteId, dueMillis);
+    try {
+      Note note = note(noteId);
+      AuthenticationInfo user = userOfSchedule(note);
+      Run started = run.user(user.getUser()).build();
+      return coordinator
+          .run(started, wholeNote(note, started, user, true, Map.of()))
+          .map(ended -> ended.outcome() == Run.Outcome.SUCCEEDED ? "succeeded" : "failed")
+          .orElse("continued");
+    } catch (AlreadyRunningException e) {
+      skipped(noteId, dueMillis);
+      return "skipped";
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Scheduled note could not run note={}", noteId, e);
+      // If this server has lost the note, the next owner runs the firing.
+      if (owns(noteId) && !coordinator.hasStarted(noteId, dueMillis)) {
+        coordinator.notStarted(run, Run.Outcome.FAILED, Objects.toString(e.getMessage(), "Error"));
+      }
+      return "failed";
+    }
+  }
+
+  private Run.Builder scheduled(String noteId, long dueMillis) {
+    return coordinator.newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis);
+  }
+
+  /** Records a firing that was skipped. Does not block. */
+  public void skipped(String noteId, long dueMillis) {
+    coordinator.notStarted(
+        scheduled(noteId, dueMillis), Run.Outcome.SKIPPED, "The note was still running");
+  }
+
+  /** Records a firing that no server has decided. Does not block. */
+  public void missed(String noteId, long dueMillis) {
+    coordinator.notStarted(
+        scheduled(noteId, dueMillis),
+        Run.Outcome.MISSED,
+        "No majority of servers was reachable, or the note could not be opened, before a later run"
+            + " was due");
+  }
+
+  private static AuthenticationInfo userOfSchedule(Note note) {
+    String name = (String) note.getConfig().get("cronExecutingUser");
+    String names = (String) note.getConfig().get("cronExecutingRoles");
+    return new AuthenticationInfo(
+        name == null ? anonymous() : name, names == null || names.isEmpty() ? null : names, null);
+  }
+
+  private ZeppelinRun wholeNote(
+      Note note, Run run, AuthenticationInfo user, boolean isolated, Map<String, Object> given)
+      throws IOException {
+    RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
+    setup.startTime = START_TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+    setup.permitted = run.trigger() != Run.Trigger.SCHEDULE || mayRun(note.getId(), user);
+    ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, isolated);
+    RunSetup.Parameters parameters = new RunSetup.Parameters(given == null ? Map.of() : given);
+    for (Paragraph paragraph : paragraphs(note)) {
+      execution.add(paragraph.getId());
+      if (!paragraph.settings.getParams().isEmpty()) {
+        parameters.former.put(paragraph.getId(), paragraph.settings.getParams());
+      }
+    }
+    if (!parameters.given.isEmpty()) {
+      execution.use(parameters);
+      String json = GSON.toJson(parameters);
+      setup.tooLarge =
+          json.getBytes(StandardCharsets.UTF_8).length > services.settings().runParameterBytes();
+      if (!setup.tooLarge) {
+        // Parameters can be secrets, so they are protected like credentials.
+        setup.encrypted = cipher.isPresent();
+        setup.parameters = setup.encrypted ? cipher.get().encrypt(json) : json;
+      }
+    }
+    return execution;
+  }
+
+  @Override
+  public LocalRun open(Run run, Set<String> requested) throws IOException {
+    Note note = note(run.noteId());
+    if (run.trigger() == Run.Trigger.SCHEDULE) {
+      return wholeNote(note, run, userOfSchedule(note), true, Map.of());
+    }
+    AuthenticationInfo user = new AuthenticationInfo(run.user(), new HashSet<>(requested), "");
+    return wholeNote(note, run, user, false, Map.of());
+  }
+
+  @Override
+  public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
+    Note note = note(run.noteId());
+    RunSetup setup = GSON.fromJson(plan.setup(), RunSetup.class);
+    AuthenticationInfo user = withPresentRoles(run.user());
+    if (run.trigger() == Run.Trigger.SCHEDULE) {
+      // The roles of a schedule are in its note.
+      AuthenticationInfo scheduled = userOfSchedule(note);
+      user = scheduled.getUser().equals(run.user()) ? scheduled : user;
+    }
+    ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, !isolation.isEmpty());
+    if (setup.parameters != null) {
+      execution.use(parameters(setup));
+    }
+    execution.continues();
+    return execution;
+  }
+
+  private RunSetup.Parameters parameters(RunSetup setup) throws IOException {
+    try {
+      String json =
+          setup.encrypted ? cipher.orElseThrow().decrypt(setup.parameters) : setup.parameters;
+      return GSON.fromJson(json, RunSetup.Parameters.class);
+    } catch (IOException | RuntimeException e) {
+      // Without the cause: its message may contain the parameters.
+      throw new IOException(
+          "its parameters cannot be decrypted. Set the same "
+              + ZeppelinCipher.KEY
+              + " on every server");
+    }
+  }
+
+  /**
+   * Called before the calling thread sends a paragraph.
+   *
+   * @param process null if the paragraph goes to no process
+   * @throws InterpreterException if the paragraph belongs to a run that must not send it
+   */
+  public void sends(Paragraph paragraph, RunningProcess process) throws InterpreterException {
+    Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
+    try {
+      if (execution.isPresent()) {
+        execution.get().sends(process);
+      }
+    } catch (IOException e) {
+      throw new InterpreterException(e.getMessage(), e);
+    }
+  }
+
+  /** Called when the calling thread has the result of a paragraph. */
+  public void returned(Paragraph paragraph) {
+    executionOf(paragraph).ifPresent(ZeppelinRun.Execution::returned);
+  }
+
+  private Optional<ZeppelinRun.Execution> executionOf(Paragraph paragraph) {
+    return Optional.ofNullable(paragraph)
+        .map(Paragraph::getNote)
+        .map(note -> executions.get(note.getId()))
+        .filter(execution -> execution.isOf(paragraph));
+  }
+
+  @Override
+  public boolean listed(String noteId) {
+    return member.localNotes().listed(noteId);
+  }
+
+  @Override
+  public boolean owns(String noteId) {
+    return member.openNotes().owners().owns(noteId);
+  }
+
+  @Override
+  public void claim(String noteId) throws IOException {
+    member.openNotes().owners().otherOwner(noteId, true);
+  }
+
+  @Override
+  public List<Schedule> schedules() {
+    return member.schedules();
+  }
+
+  private Note note(String noteId) throws IOException {
+    return zeppelin.withNote(notebook, noteId, note -> note);
+  }
+
+  /** By index, because the type of Zeppelin's list differs between releases. */
+  static List<Paragraph> paragraphs(Note note) {
+    List<Paragraph> paragraphs = new ArrayList<>();
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      paragraphs.add(note.getParagraph(i));
+    }
+    return paragraphs;
+  }
+
+  /** A lapsed lease, or a release of the note that fails, is no loss. */
+  boolean hasLost(String noteId) {
+    NoteOwners owners = member.openNotes().owners();
+    Servers servers = services.servers();
+    return !owners.keeps(noteId)
+        && (servers.session().isEmpty()
+            || owners.known(noteId).filter(servers.id()::equals).isEmpty());
+  }
+
+  /** True if a user with these names, including those of the roles, may run the note. */
+  public boolean mayRun(String noteId, Set<String> names) {
+    return rights.allows(Right.RUN, noteId, names);
+  }
+
+  boolean mayRun(String noteId, AuthenticationInfo user) {
+    return mayRun(noteId, NoteRights.names(user));
+  }
+
+  AuthenticationInfo withPresentRoles(String user) {
+    return new AuthenticationInfo(user, roles.apply(user), "");
+  }
+
+  String text(RunSetup setup) {
+    return GSON.toJson(setup);
+  }
+
+  void save(Note note, AuthenticationInfo user) throws IOException {
+    notebook.saveNote(note, user);
+  }
+
+  /** Saves the note a moment later. */
+  void changed(Note note) {
+    member.delayedSaves().changed(note.getId());
+  }
+
+  /** Stops the processes whose interpreter groups have this ending. */
+  void stopProcesses(String ending) {
+    for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
+      try {
+        if (group.endsWith(ending)) {
+          member.processes().stop(group);
+        }
+      } catch (IOException | MetadataException e) {
+        LOGGER.warn("Process of a run not stopped group={}", group, e);
+      }
+    }
+  }
+
+  Recovery recovery() {
+    return member.recovery();
+  }
+
+  boolean isStopping() {
+    return member.isStopping();
+  }
+
+  Map<String, ZeppelinRun.Execution> executions() {
+    return executions;
+  }
+}
