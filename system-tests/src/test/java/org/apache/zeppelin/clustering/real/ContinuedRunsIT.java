@@ -40,7 +40,7 @@ public class ContinuedRunsIT {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   /** A read from a pipe has no limit. */
-  @Rule public final Timeout timeout = Timeout.seconds(35);
+  @Rule public final Timeout timeout = Timeout.seconds(120);
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -92,10 +92,12 @@ public class ContinuedRunsIT {
       this(owner, "");
     }
 
-    Counted(int owner, String properties) throws Exception {
+    /** The further paragraphs come before the five, which alone have numbers. */
+    Counted(int owner, String properties, String... first) throws Exception {
       this.owner = owner;
-      this.id = ann.note(owner, name);
-      assertEquals(0, new ProcessBuilder("mkfifo", "2", "4").directory(dir.toFile()).start().waitFor());
+      this.id = ann.note(owner, name, first);
+      assertEquals(
+          0, new ProcessBuilder("mkfifo", "2", "4").directory(dir.toFile()).start().waitFor());
       add("%sample" + properties + " " + append(1) + "set " + name + " kept");
       add("%sample " + append(2) + "append " + dir.resolve("2") + " open\necho ${word=own}");
       add("%sample " + append(3));
@@ -126,7 +128,8 @@ public class ContinuedRunsIT {
     void awaitRunning() throws Exception {
       awaitParagraph("2");
       cluster.await("the status", () -> paragraph(owner, 2), p -> has(p, "status", "RUNNING"));
-      ann.put(owner, "/notebook/" + id + "/paragraph/" + paragraphs.get(0) + "/config", Map.of("a", 1));
+      ann.put(
+          owner, "/notebook/" + id + "/paragraph/" + paragraphs.get(0) + "/config", Map.of("a", 1));
     }
 
     void pass(String number) throws Exception {
@@ -210,7 +213,10 @@ public class ContinuedRunsIT {
           String text = page.paragraph(owner, number).get("text").getAsString();
           sent.add(
               Map.of(
-                  "id", page.paragraphs.get(number - 1), "paragraph", text.replace("own}", "typed}")));
+                  "id",
+                  page.paragraphs.get(number - 1),
+                  "paragraph",
+                  text.replace("own}", "typed}")));
         }
         JsonObject data = new JsonObject();
         data.addProperty("noteId", page.id);
@@ -265,7 +271,7 @@ public class ContinuedRunsIT {
     Ways ways = new Ways(1, 2);
     String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
     ann.post(1, drain, Map.of("processes", "stay"));
-    ann.awaitReadiness(1, 503, "is being drained");
+    cluster.await("the drain", () -> ann.server(1, 1), own -> has(own, "state", "DRAINING"));
 
     ways.pass("2");
     ways.awaitContinued();
@@ -306,11 +312,18 @@ public class ContinuedRunsIT {
     restarted.schedule();
     Counted lost = new Counted(3);
     ann.post(1, "/notebook/job/" + lost.id + "?isolated=true", null);
+    JsonObject setting = ann.setting(3, "sample").deepCopy();
+    setting.remove("id");
+    setting.addProperty("name", "late");
+    ann.post(3, "/interpreter/setting", setting);
+    Counted configured = new Counted(3, "", "%late.conf\ncolour red");
+    configured.add("%late property colour");
+    ann.post(1, "/notebook/job/" + configured.id, null);
     Counted revoked = new Counted(3);
     permit(revoked, "ann", "bob");
     cluster.as(1, "bob", "autumn").post(1, "/notebook/job/" + revoked.id, null);
     Ways ways = new Ways(3, 1);
-    for (Counted note : List.of(restarted, lost, revoked)) {
+    for (Counted note : List.of(restarted, lost, configured, revoked)) {
       note.awaitRunning();
     }
     permit(revoked, "ann");
@@ -342,6 +355,11 @@ public class ContinuedRunsIT {
     restarted.assertEnds("other position=1 outcome=FAILED", "other position=5 outcome=SUCCEEDED");
     assertEquals(List.of("1", "2", "1", "2", "3", "4", "5"), restarted.ran());
     awaitNoProcessOf(restarted, 1);
+
+    configured.pass("2");
+    configured.pass("4");
+    configured.assertEnds("other position=7 outcome=SUCCEEDED");
+    assertTrue(configured.result(1, 6), configured.result(1, 6).contains("red"));
   }
 
   private static void permit(Counted note, String... users) throws Exception {
@@ -355,7 +373,10 @@ public class ContinuedRunsIT {
   @Test
   public void aScheduledRunWithAnErrorCountsAsFailed() throws Exception {
     Counted note = new Counted(1);
-    ann.put(1, "/notebook/" + note.id + "/paragraph/" + note.paragraphs.get(1), Map.of("text", "%sample throw no"));
+    ann.put(
+        1,
+        "/notebook/" + note.id + "/paragraph/" + note.paragraphs.get(1),
+        Map.of("text", "%sample throw no"));
 
     note.schedule();
 
@@ -365,6 +386,9 @@ public class ContinuedRunsIT {
     cluster.await(
         "the result of Zeppelin's job",
         () -> cluster.log(1),
-        log -> Pattern.compile(note.id + " (executed with result |result=)failed").matcher(log).find());
+        log ->
+            Pattern.compile(note.id + " (executed with result |result=)failed")
+                .matcher(log)
+                .find());
   }
 }

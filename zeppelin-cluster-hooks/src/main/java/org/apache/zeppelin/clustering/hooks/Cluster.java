@@ -84,8 +84,8 @@ public interface Cluster {
   void schedulerStarted(Scheduler scheduler);
 
   /**
-   * Called instead of Zeppelin's job when the schedule of a note is due on this server. Runs the note
-   * if this server must do that, and sets the result in the context.
+   * Called instead of Zeppelin's job when the schedule of a note is due on this server. Runs the
+   * note if this server must do that, and sets the result in the context.
    */
   void cronFires(JobExecutionContext context);
 

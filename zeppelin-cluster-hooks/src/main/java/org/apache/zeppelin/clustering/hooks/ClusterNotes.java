@@ -17,8 +17,6 @@ public interface ClusterNotes {
   /** False while something runs in this server's copy of the note. */
   boolean mayReload(String noteId);
 
-  
-
   /** Whether this server's list has the note. */
   boolean isListed(String noteId);
 

@@ -267,6 +267,10 @@ final class FiringClaims {
       FiringEntry taken = run.entry();
       FiringEntry ended =
           owned || taken.isBegun() ? FiringChange.end(taken) : FiringChange.leave(taken);
+      if (owned) {
+        // A run that this server continues may be about to send a paragraph. It needs no commit.
+        run.changed(run.version(), FiringChange.begin(taken));
+      }
       retryingWriter
           .commit(
               "run/" + run.noteId() + "/" + run.version(),

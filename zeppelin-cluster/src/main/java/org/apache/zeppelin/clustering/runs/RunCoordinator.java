@@ -253,7 +253,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   }
 
   /** Counts for how many checks each run has had the same version, owner and session. */
-  private void checkAll() {
+  void checkAll() {
     Map<String, Integer> counts = new HashMap<>();
     MetadataView view = metadata.local();
     Optional<String> session = servers.session();
@@ -332,6 +332,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     whenApplied(metadata.commit(entries.end(entry.getVersion(), state)), state.run);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // After a failure, there is nothing to report.
   private void whenApplied(CompletableFuture<Result> commit, Run run) {
     commit.whenComplete(
         (result, failure) -> {
@@ -435,6 +436,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   }
 
   /** Removes the runs of a removed note. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The sweep repeats a removal that has failed.
   public void removed(String noteId) {
     List<Command> commands = entries.removeAll(noteId);
     if (!commands.isEmpty()) {
@@ -444,7 +446,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   }
 
   /** Finds the runs of notes that an earlier release, or a server that was lost, has removed. */
-  private void sweep() {
+  void sweep() {
     Set<String> noteIds = new TreeSet<>();
     if (servers.session().isPresent()) {
       noteIds.addAll(notesWithHistory());
@@ -516,7 +518,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
               present ->
                   present
                       .filter(entry -> RunEntries.state(entry).run.id().equals(runId))
-                      .map(entry -> RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))
+                      .map(
+                          entry ->
+                              RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))
                       .map(List::of)
                       .orElse(List.of()))
           .isPresent();

@@ -43,7 +43,7 @@ public final class RunPlan {
     return setup;
   }
 
-  List<String> paragraphs() {
+  public List<String> paragraphs() {
     return paragraphs;
   }
 

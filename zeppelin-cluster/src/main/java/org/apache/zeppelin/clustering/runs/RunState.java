@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 
 /**
- * The part of a run that changes, with the rules for its changes. It has no clock, thread or socket.
- * Not thread safe. The names of the fields, and of those of {@link Run}, are stored as JSON.
+ * The part of a run that changes, with the rules for its changes. It has no clock, thread or
+ * socket. Not thread safe. The names of the fields, and of those of {@link Run}, are stored as
+ * JSON.
  */
 final class RunState {
   private static final int ERROR_CHARS = 300;
@@ -79,7 +80,7 @@ final class RunState {
 
   /** True if the note proves that the sent paragraph has arrived in its process. */
   boolean hasArrived(ParagraphState stored) {
-    return !sent.isEmpty() && stored.running();
+    return stored.running() && stored.started().equals(started);
   }
 
   /**

@@ -212,9 +212,9 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
               }
             },
             noteId -> {
- cron.removed(noteId);
- noteRuns.coordinator().removed(noteId);
- });
+              cron.removed(noteId);
+              noteRuns.coordinator().removed(noteId);
+            });
     this.jobs =
         new JobPages(
             services,

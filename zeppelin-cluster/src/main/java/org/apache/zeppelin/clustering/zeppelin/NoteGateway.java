@@ -45,8 +45,6 @@ final class NoteGateway implements ClusterNotes {
             .isEmpty();
   }
 
-  
-
   @Override
   public boolean isListed(String noteId) {
     return joined.present().filter(member -> member.tree().local().has(noteId)).isPresent();

@@ -21,17 +21,12 @@ import org.quartz.impl.matchers.GroupMatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Creates the Quartz jobs of scheduled notes in the same way as Zeppelin. Any thread may
- * call.
- */
+/** Creates the Quartz jobs of scheduled notes in the same way as Zeppelin. Any thread may call. */
 @TouchesZeppelin("run scheduled notes as Zeppelin does")
 public final class QuartzJobs {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(QuartzJobs.class);
   private static final String GROUP = "note";
-
-  
 
   /** Null if Zeppelin schedules no notes. */
   private volatile Scheduler scheduler;

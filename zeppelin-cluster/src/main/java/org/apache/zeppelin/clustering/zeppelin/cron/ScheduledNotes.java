@@ -58,7 +58,7 @@ public final class ScheduledNotes implements AutoCloseable {
       NotebookRepo storage,
       OpenNotes open,
       QuartzJobs jobs,
- ZeppelinRuns runs) {
+      ZeppelinRuns runs) {
     this.metadata = services.metadata();
     this.zeppelin = zeppelin;
     this.notes = notes;
@@ -67,7 +67,15 @@ public final class ScheduledNotes implements AutoCloseable {
     this.zone = services.servers().scheduleZone();
     this.local =
         new ZeppelinCron(
-            zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone, runs, this::due);
+            zeppelin,
+            services.settings().zeppelin(),
+            notebook,
+            notes,
+            storage,
+            jobs,
+            zone,
+            runs,
+            this::due);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -80,10 +88,10 @@ public final class ScheduledNotes implements AutoCloseable {
   }
 
   private long due(String noteId) {
- return firings.due(noteId);
- }
+    return firings.due(noteId);
+  }
 
- private static CronNoteClaims ownership(OpenNotes open) {
+  private static CronNoteClaims ownership(OpenNotes open) {
     NoteRuns runs = open.runs();
     return new CronNoteClaims() {
       @Override

@@ -56,8 +56,8 @@ final class ZeppelinCron implements LocalCron {
       NotebookRepo storage,
       QuartzJobs jobs,
       ScheduleZone zone,
- ZeppelinRuns runs,
- ToLongFunction<String> due) {
+      ZeppelinRuns runs,
+      ToLongFunction<String> due) {
     this.zeppelin = zeppelin;
     this.configuration = configuration;
     this.notebook = notebook;
@@ -65,8 +65,8 @@ final class ZeppelinCron implements LocalCron {
     this.storage = storage;
     this.jobs = jobs;
     this.zone = zone;
- this.runs = runs;
- this.due = due;
+    this.runs = runs;
+    this.due = due;
   }
 
   @Override
@@ -111,8 +111,12 @@ final class ZeppelinCron implements LocalCron {
 
   @Override
   public boolean busy(String noteId) throws IOException {
-    return runs.coordinator().isRunning(noteId) || zeppelin.withNote(
-        notes, noteId, false, note -> note.isRunning() || note.haveRunningOrPendingParagraphs());
+    return runs.coordinator().isRunning(noteId)
+        || zeppelin.withNote(
+            notes,
+            noteId,
+            false,
+            note -> note.isRunning() || note.haveRunningOrPendingParagraphs());
   }
 
   /** The current data of the note that Zeppelin's job needs. */

@@ -124,7 +124,7 @@ public final class Recovery {
   }
 
   private void recover(String noteId, Paragraph paragraph) {
-    
+
     Optional<String> user = Optional.ofNullable(paragraph.getUser());
     user.ifPresent(
         name ->
@@ -228,10 +228,7 @@ public final class Recovery {
     if (!unknown) {
       return null;
     }
-    return unknown(
-        group,
-        current.recovering()
-            ? SERVER_LOST : BROKEN);
+    return unknown(group, current.recovering() ? SERVER_LOST : BROKEN);
   }
 
   private static InterpreterResult ended(String group, String reason, Throwable failure) {

@@ -21,10 +21,11 @@ import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.threads.MonitorWait;
-import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
@@ -60,7 +61,6 @@ final class ZeppelinRun implements LocalRun {
   private final RunSetup setup;
   private final boolean isolated;
 
-  /** Empty for a run that has begun on another server. */
   private final List<String> paragraphIds = new ArrayList<>();
 
   private final Map<String, PageParagraph> page = new HashMap<>();
@@ -70,6 +70,13 @@ final class ZeppelinRun implements LocalRun {
 
   private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
   private boolean continued;
+
+  /** Why this server cannot continue the run; null if it can. */
+  private String obstacle;
+
+  /** False until this server has the properties that %conf has set on the former owner. */
+  private boolean configured = true;
+
   private boolean begun;
 
   ZeppelinRun(
@@ -87,7 +94,6 @@ final class ZeppelinRun implements LocalRun {
     this.isolated = isolated;
   }
 
-  /** Adds a paragraph to a new run. */
   void add(String paragraphId) {
     paragraphIds.add(paragraphId);
   }
@@ -101,9 +107,15 @@ final class ZeppelinRun implements LocalRun {
     parameters = values;
   }
 
-  /** Prepares a run that has begun on another server. */
-  void continues() {
+  /**
+   * Prepares a run that has begun on another server.
+   *
+   * @param reason why no further paragraph may run; null if there is none
+   */
+  void continues(String reason) {
     continued = true;
+    configured = false;
+    obstacle = reason;
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
       // The note was saved while a paragraph had the parameters of the run.
       if (!parameters.given.isEmpty()
@@ -204,7 +216,7 @@ final class ZeppelinRun implements LocalRun {
         paragraph.getStatus().isCompleted()
             && started != null
             && finished != null
-            && finished.compareTo(started) >= 0;
+            && !finished.toInstant().isBefore(started.toInstant());
     return new ParagraphState(
         stamp(started),
         stamp(finished),
@@ -229,6 +241,10 @@ final class ZeppelinRun implements LocalRun {
     if (refusal.isPresent()) {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
+    }
+    if (!configured) {
+      configured = true;
+      paragraphIds.subList(0, paragraphIds.indexOf(paragraphId)).forEach(this::configureAgain);
     }
     unreached.remove(paragraphId);
     Paragraph executed = prepare(paragraph);
@@ -255,17 +271,36 @@ final class ZeppelinRun implements LocalRun {
   }
 
   private Optional<String> refusal() {
-    if (continued && setup.tooLarge) {
+    if (obstacle != null) {
       return Optional.of(
-          "The run was not continued on another server, because its parameters exceed "
-              + ClusterSettings.RUN_PARAMETERS
-              + ". Run the note again.");
+          "The run was not continued on another server: " + obstacle + ". Run the note again.");
     }
     boolean checks = setup.permitted && (continued || setup.mode == RunSetup.Mode.PAGE);
     return checks && !runs.mayRun(note.getId(), user)
         ? Optional.of(
             "The run has stopped, because user " + user.getUser() + " may no longer run this note.")
         : Optional.empty();
+  }
+
+  /** The properties of a process that has not started end with the server that has set them. */
+  private void configureAgain(String paragraphId) {
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    if (paragraph == null
+        || !paragraph.isEnabled()
+        || !Objects.toString(paragraph.getIntpText(), "").endsWith("conf")) {
+      return;
+    }
+    try {
+      Interpreter interpreter = prepare(paragraph).getBindedInterpreter();
+      if (interpreter instanceof ConfInterpreter
+          && !runs.hasProcess(interpreter.getInterpreterGroup().getId())) {
+        interpreter.interpret(paragraph.getScriptText(), null);
+      }
+    } catch (InterpreterNotFoundException e) {
+      LOGGER.debug("Paragraph has set no properties paragraph={}", paragraphId, e);
+    } catch (InterpreterException e) {
+      throw new IllegalStateException("Properties of %conf not set: " + e.getMessage(), e);
+    }
   }
 
   /** Returns the copy of the paragraph that runs. */
@@ -403,6 +438,7 @@ final class ZeppelinRun implements LocalRun {
       this.first = first;
     }
 
+    @SuppressWarnings("ReferenceEquality") // A reloaded note has equal paragraphs.
     boolean isOf(Paragraph other) {
       return paragraph == other;
     }
@@ -440,7 +476,7 @@ final class ZeppelinRun implements LocalRun {
       while (!paragraph.getStatus().isCompleted()) {
         if (control.left()) {
           forgetIfLeft();
- return Step.DONE;
+          return Step.DONE;
         }
         if (paragraph.getStatus().isRunning()) {
           control.arrived();

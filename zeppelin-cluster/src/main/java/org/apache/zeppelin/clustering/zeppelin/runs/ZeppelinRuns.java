@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +37,7 @@ import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -125,8 +125,8 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Runs a note for Zeppelin's REST API. A blocking call returns at the end of the run, on whichever
-   * server that is. As in Zeppelin, an error in a paragraph does not fail the call.
+   * Runs a note for Zeppelin's REST API. A blocking call returns at the end of the run, on
+   * whichever server that is. As in Zeppelin, an error in a paragraph does not fail the call.
    */
   public void runAll(
       Note note,
@@ -274,11 +274,10 @@ public final class ZeppelinRuns implements LocalRuns {
       // A lost server has committed the run, but sent no paragraph.
       return "continued";
     }
-    Run.Builder run = scheduled(noteId, dueMillis);
     try {
       Note note = note(noteId);
       AuthenticationInfo user = userOfSchedule(note);
-      Run started = run.user(user.getUser()).build();
+      Run started = scheduled(noteId, dueMillis).user(user.getUser()).build();
       return coordinator
           .run(started, wholeNote(note, started, user, true, Map.of()))
           .map(ended -> ended.outcome() == Run.Outcome.SUCCEEDED ? "succeeded" : "failed")
@@ -290,7 +289,8 @@ public final class ZeppelinRuns implements LocalRuns {
       LOGGER.warn("Scheduled note could not run note={}", noteId, e);
       // If this server has lost the note, the next owner runs the firing.
       if (owns(noteId) && !coordinator.hasStarted(noteId, dueMillis)) {
-        coordinator.notStarted(run, Run.Outcome.FAILED, Objects.toString(e.getMessage(), "Error"));
+        String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("Error");
+        coordinator.notStarted(scheduled(noteId, dueMillis), Run.Outcome.FAILED, reason);
       }
       return "failed";
     }
@@ -371,25 +371,21 @@ public final class ZeppelinRuns implements LocalRuns {
       user = scheduled.getUser().equals(run.user()) ? scheduled : user;
     }
     ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, !isolation.isEmpty());
-    if (setup.parameters != null) {
-      execution.use(parameters(setup));
-    }
-    execution.continues();
-    return execution;
-  }
-
-  private RunSetup.Parameters parameters(RunSetup setup) throws IOException {
+    plan.paragraphs().forEach(execution::add);
+    String obstacle =
+        setup.tooLarge ? "its parameters exceed " + ClusterSettings.RUN_PARAMETERS : null;
     try {
-      String json =
-          setup.encrypted ? cipher.orElseThrow().decrypt(setup.parameters) : setup.parameters;
-      return GSON.fromJson(json, RunSetup.Parameters.class);
+      if (setup.parameters != null) {
+        String json =
+            setup.encrypted ? cipher.orElseThrow().decrypt(setup.parameters) : setup.parameters;
+        execution.use(GSON.fromJson(json, RunSetup.Parameters.class));
+      }
     } catch (IOException | RuntimeException e) {
       // Without the cause: its message may contain the parameters.
-      throw new IOException(
-          "its parameters cannot be decrypted. Set the same "
-              + ZeppelinCipher.KEY
-              + " on every server");
+      obstacle = "its parameters were encrypted with another " + ZeppelinCipher.KEY;
     }
+    execution.continues(obstacle);
+    return execution;
   }
 
   /**
@@ -500,6 +496,10 @@ public final class ZeppelinRuns implements LocalRuns {
         LOGGER.warn("Process of a run not stopped group={}", group, e);
       }
     }
+  }
+
+  boolean hasProcess(String group) {
+    return member.processes().processes().running(group).isPresent();
   }
 
   Recovery recovery() {
