@@ -68,6 +68,7 @@ public class CronCoordinatorTest {
     final AtomicInteger uses = new AtomicInteger();
 
     volatile String removed = "";
+    volatile boolean unreachable;
 
     /** Times that are not in the schedule of this server. */
     final Set<Long> unscheduled = ConcurrentHashMap.newKeySet();
@@ -87,7 +88,10 @@ public class CronCoordinatorTest {
     }
 
     @Override
-    public Optional<String> use(String noteId, boolean certain) {
+    public Optional<String> use(String noteId, boolean certain) throws IOException {
+      if (unreachable) {
+        throw new IOException("no majority");
+      }
       Optional<String> other = otherOwner(noteId, certain);
       if (other.isEmpty()) {
         uses.incrementAndGet();
@@ -263,6 +267,26 @@ public class CronCoordinatorTest {
     local(0).unscheduled.add(3L);
     local(0).onFiring(3);
     assertEquals(0, local(0).uses.get());
+    assertEquals("a changed schedule skips no run", List.of(2L), skipped);
+  }
+
+  @Test
+  public void onlyFiringsThatNoServerHasDecidedAreMissed() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    locals.forEach(local -> local.unreachable = true);
+    for (Local local : locals) {
+      for (long time : List.of(2L, 1L, late)) {
+        local.onFiring(time);
+      }
+    }
+
+    locals.forEach(local -> local.unreachable = false);
+
+    awaitRun(late);
+    assertEquals(List.of(1L, late), runs);
+    assertEquals(List.of(2L), missed);
   }
 
   /** Otherwise the note would stay on its server, and delay every drain. */

@@ -55,7 +55,8 @@ final class Cluster {
     Trace.say("start, supports format " + format);
     try {
       SimulatedServer server =
-          new SimulatedServer(log, format, () -> upgrade(servers.get(machine.name())));
+          new SimulatedServer(
+              log, format, () -> upgrade(servers.get(machine.name())), promises.runs);
       servers.put(machine.name(), server);
       if (open) {
         open(server);

@@ -18,6 +18,8 @@ final class Promises {
 
   private final Scheduler scheduler = Scheduler.current();
 
+  final RunPromises runs = new RunPromises();
+
   /** The last acknowledged edit, by note and user. */
   private final Map<String, Map<String, Long>> edits = new HashMap<>();
 

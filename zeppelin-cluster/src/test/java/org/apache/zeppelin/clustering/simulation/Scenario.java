@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -42,8 +43,19 @@ public final class Scenario implements LongConsumer {
     await("a user still waits for an answer", () -> cluster.users().stream().allMatch(User::ended));
     cluster.users().forEach(User::again);
     await("a user cannot change a note", () -> cluster.users().stream().allMatch(User::served));
+    for (int seconds = 0; !allRunsEnded(); seconds++) {
+      if (seconds == CALM_SECONDS) {
+        scheduler.broken("No faults for " + seconds + " s, but a run has not ended or is missing");
+      }
+      scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
+    }
     Map<String, String> stored = notes.stored();
     await("a server's list of notes differs from the storage: " + stored, () -> all(stored));
+  }
+
+  private boolean allRunsEnded() {
+    return List.copyOf(cluster.servers()).stream()
+        .allMatch(server -> promises.runs.allEnded(server.runs()));
   }
 
   /** Whether all servers have this list of notes. */

@@ -23,6 +23,8 @@ import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -48,6 +50,7 @@ final class SimulatedServer {
   private final Servers servers;
   private final ClusterTree tree;
   private final OpenNotes openNotes;
+  private final RunCoordinator runs;
 
   /**
    * Starts a server on the machine of the calling thread.
@@ -56,7 +59,7 @@ final class SimulatedServer {
    * @param stopped called when its metadata can no longer take part
    * @throws MetadataException if the metadata already has a higher format
    */
-  SimulatedServer(SimulatedLog log, int format, Runnable stopped) {
+  SimulatedServer(SimulatedLog log, int format, Runnable stopped, RunPromises promises) {
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
@@ -107,10 +110,19 @@ final class SimulatedServer {
             new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS),
             RELEASE,
             System::nanoTime);
-    zeppelin.use(tree, openNotes);
+    runs =
+        new RunCoordinator(
+            metadata,
+            servers,
+            new SimulatedRuns(zeppelin, openNotes.owners(), promises),
+            retries::submit,
+            Integer.MAX_VALUE);
+    runs.addListener(promises::ended);
+    zeppelin.use(tree, openNotes, runs);
     sessions.start(metadata);
     tree.start();
     openNotes.start();
+    runs.start();
     network.serve(host, machine, openNotes.rpc());
     servers.start();
   }
@@ -134,6 +146,10 @@ final class SimulatedServer {
 
   SimulatedTree list() {
     return list;
+  }
+
+  Runs runs() {
+    return runs;
   }
 
   /** Transfers the notes of this server to other owners. */

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.PathLocks;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
 
 /**
  * Simulates the parts of Zeppelin that notes need. Notes are in memory and are saved after each
@@ -36,11 +37,12 @@ final class SimulatedZeppelin implements LocalNotes {
   private ClusterTree tree;
   private OpenNotes openNotes;
   private TreeSteps steps;
+  private RunCoordinator runs;
 
   /** A note in memory. Each reload creates a new object. */
-  private static final class Text {
-    private final Map<String, Long> edits;
-    private boolean removed;
+  static final class Text {
+    final Map<String, Long> edits;
+    boolean removed;
 
     private Text(Map<String, Long> edits) {
       this.edits = edits;
@@ -53,7 +55,8 @@ final class SimulatedZeppelin implements LocalNotes {
     this.waitMillis = waitMillis;
   }
 
-  void use(ClusterTree clusterTree, OpenNotes notes) {
+  void use(ClusterTree clusterTree, OpenNotes notes, RunCoordinator coordinator) {
+    runs = coordinator;
     tree = clusterTree;
     openNotes = notes;
     steps = new TreeSteps(tree, list, openNotes);
@@ -91,7 +94,7 @@ final class SimulatedZeppelin implements LocalNotes {
     return new RestAnswer(status, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private Text text(String noteId) throws IOException {
+  Text text(String noteId) throws IOException {
     synchronized (memory) {
       Text text = memory.get(noteId);
       if (text == null) {
@@ -101,7 +104,7 @@ final class SimulatedZeppelin implements LocalNotes {
     }
   }
 
-  private void save(String noteId, Text text) throws IOException {
+  void save(String noteId, Text text) throws IOException {
     if (tree.changing()) {
       paths.enter(noteId);
     } else if (!paths.enter(noteId, waitMillis)) {
@@ -198,7 +201,9 @@ final class SimulatedZeppelin implements LocalNotes {
   public void place(String noteId) {}
 
   @Override
-  public void recover(String noteId) {}
+  public void recover(String noteId) {
+    runs.resume(noteId);
+  }
 
   @Override
   public boolean leftRunning(String noteId) {
@@ -212,12 +217,12 @@ final class SimulatedZeppelin implements LocalNotes {
 
   @Override
   public boolean idle(String noteId) {
-    return true;
+    return !runs.drives(noteId);
   }
 
   @Override
   public boolean quiet(String noteId) {
-    return true;
+    return idle(noteId);
   }
 
   @Override

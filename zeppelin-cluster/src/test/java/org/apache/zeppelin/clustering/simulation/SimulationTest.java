@@ -47,6 +47,14 @@ public class SimulationTest {
 
   @Category(Slow.class)
   @Test
+  public void findsAParagraphThatTheNextOwnerRepeats() throws Exception {
+    String failure = last("RunDriver.resume").failure.map(Throwable::toString).orElse("no failure");
+
+    assertTrue(failure, failure.contains(" runs twice: "));
+  }
+
+  @Category(Slow.class)
+  @Test
   public void theSameSeedGivesTheSameRun() throws Exception {
     Outcome first = new Simulation().run(SEED);
     assertEquals(first.fingerprint, new Simulation().run(SEED).fingerprint);

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
@@ -11,6 +15,8 @@ final class User implements Runnable {
   private static final int PERCENT = 100;
   private static final int MOVES = 10;
   private static final int FOLDERS = 5;
+  private static final int RUNS = 10;
+  private static final int CANCEL_ONE_IN = 8;
   private static final int PAUSE_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(2_000);
 
   private final Scheduler scheduler = Scheduler.current();
@@ -46,6 +52,8 @@ final class User implements Runnable {
       move(noteId);
     } else if (kind < MOVES + FOLDERS) {
       renameFolder(notes.anchor());
+    } else if (kind < MOVES + FOLDERS + RUNS) {
+      startOrCancel(notes.anchor());
     } else if (kind == PERCENT - 1 && notes.mayGo(noteId)) {
       remove(noteId);
     } else if (!promises.isRemoved(noteId)) {
@@ -65,6 +73,20 @@ final class User implements Runnable {
       promises.saved(noteId, name, edit);
     }
     return saved;
+  }
+
+  private void startOrCancel(String noteId) {
+    try {
+      List<Run> running = server.runs().running();
+      if (!running.isEmpty() && scheduler.random(CANCEL_ONE_IN) == 0) {
+        promises.runs.cancelling(running.get(0).id());
+        server.runs().cancel(running.get(0).noteId(), running.get(0).id());
+      } else {
+        promises.runs.started(noteId, server.runs().start(noteId, name, Set.of()));
+      }
+    } catch (IOException e) {
+      tell("start or cancel a run", false);
+    }
   }
 
   private boolean move(String noteId) {

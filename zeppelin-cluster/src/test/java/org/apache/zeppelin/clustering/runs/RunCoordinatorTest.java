@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.runs;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.interpreters.FakeWorld;
+import org.apache.zeppelin.clustering.interpreters.TestNode;
+import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.junit.After;
+import org.junit.AfterClass;
+import org.junit.Before;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Three servers with real Raft. Server 0 owns all notes. The simulator covers faults. */
+public class RunCoordinatorTest {
+  private static final int KEPT = 3;
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final List<TestNode> NODES = new ArrayList<>();
+
+  private final String note = RunEntries.newId();
+  private final List<RunCoordinator> servers = new ArrayList<>();
+  private final List<String> sent = new CopyOnWriteArrayList<>();
+  private final List<Run> ended = new CopyOnWriteArrayList<>();
+  private final Set<String> removed = ConcurrentHashMap.newKeySet();
+
+  @BeforeClass
+  public static void up() throws Exception {
+    NODES.addAll(TestNodes.three(FOLDER, new FakeWorld(), message -> message));
+    TestNodes.start(NODES);
+  }
+
+  @AfterClass
+  public static void down() {
+    TestNodes.crash(NODES);
+  }
+
+  /** The coordinators are not started, so the tests decide when they check the runs. */
+  @Before
+  public void create() throws IOException {
+    for (TestNode node : NODES) {
+      LocalRuns local = mock(LocalRuns.class);
+      when(local.listed(anyString())).then(call -> !removed.contains(call.<String>getArgument(0)));
+      when(local.owns(anyString())).thenReturn(node == NODES.get(0));
+      when(local.open(any(), any())).then(call -> new Paragraphs(2));
+      when(local.reopen(any(), any(), any())).then(call -> new Paragraphs(0));
+      RunCoordinator runs =
+          new RunCoordinator(
+              node.metadata,
+              node.servers,
+              local,
+              (key, commands) -> node.metadata.commit(commands),
+              KEPT);
+      runs.addListener(ended::add);
+      servers.add(runs);
+    }
+  }
+
+  @After
+  public void close() {
+    servers.forEach(RunCoordinator::close);
+  }
+
+  private final Map<String, ParagraphState> states = new ConcurrentHashMap<>();
+
+  /** Replaces Zeppelin. */
+  private class Paragraphs implements LocalRun {
+    private final int count;
+    volatile boolean lost;
+
+    Paragraphs(int count) {
+      this.count = count;
+    }
+
+    /** Called after a paragraph was sent. */
+    Step result(String paragraphId) throws IOException {
+      return Step.DONE;
+    }
+
+    @Override
+    public RunPlan plan() {
+      List<String> ids =
+          IntStream.range(0, count).mapToObj(i -> "p" + i).collect(Collectors.toList());
+      return new RunPlan(ids, this::state, false, 0, "");
+    }
+
+    @Override
+    public Step execute(String paragraphId, RunControl control) {
+      try {
+        control.sends("now", false, null);
+        sent.add(paragraphId);
+        return result(paragraphId);
+      } catch (IOException e) {
+        return new Step(Step.Kind.ERROR, e.getMessage());
+      }
+    }
+
+    /** The process answers at once, with a result that it has kept. */
+    @Override
+    public Step recover(String paragraphId, RunControl control) {
+      return Step.DONE;
+    }
+
+    @Override
+    public ParagraphState state(String paragraphId) {
+      return states.getOrDefault(
+          paragraphId, new ParagraphState("earlier", "earlier", false, Step.DONE));
+    }
+
+    @Override
+    public boolean lost() {
+      return lost;
+    }
+
+    @Override
+    public String isolation() {
+      return "";
+    }
+
+    @Override
+    public void begin() {}
+
+    @Override
+    public void report(String paragraphId, String error) {}
+
+    @Override
+    public void stopProcesses() {}
+
+    @Override
+    public void end(boolean hasEnded) {}
+  }
+
+  private Optional<Run> run(LocalRun paragraphs) throws IOException {
+    RunCoordinator owner = servers.get(0);
+    return owner.run(owner.newRun(note, Run.Trigger.REST, "ann").build(), paragraphs);
+  }
+
+  /** Loses the owner after it has sent the first of three paragraphs. */
+  private void abandon() throws IOException {
+    Paragraphs paragraphs =
+        new Paragraphs(3) {
+          @Override
+          Step result(String paragraphId) {
+            lost = true;
+            return Step.DONE;
+          }
+        };
+    assertEquals(Optional.empty(), run(paragraphs));
+  }
+
+  private Run resumed() throws Exception {
+    servers.get(0).resume(note);
+    TestNodes.await("the end of the run", () -> !ended.isEmpty());
+    return ended.get(0);
+  }
+
+  @Test
+  public void aFailureNamesItsParagraphAndTheFirstLineOfTheError() throws Exception {
+    Paragraphs paragraphs =
+        new Paragraphs(3) {
+          @Override
+          Step result(String id) {
+            return id.equals("p1") ? new Step(Step.Kind.ERROR, "\n<first>\nsecond") : Step.DONE;
+          }
+        };
+
+    run(paragraphs);
+
+    Run run = servers.get(0).history(note).get(0);
+    assertEquals(Run.Outcome.FAILED, run.outcome());
+    assertEquals(List.of("p1", "<first>"), List.of(run.failedParagraph(), run.error()));
+    assertEquals(List.of("p0", "p1"), sent);
+  }
+
+  @Test
+  public void aCancelFromAnotherServerStopsTheNextParagraph() throws Exception {
+    Paragraphs paragraphs =
+        new Paragraphs(3) {
+          @Override
+          Step result(String id) throws IOException {
+            Entry entry = Blocking.await(NODES.get(1).metadata.get(RunEntries.STATE + note)).get();
+            assertFalse(servers.get(1).cancel(note, "other"));
+            assertTrue(servers.get(1).cancel(note, RunEntries.state(entry).run.id()));
+            return Step.DONE;
+          }
+        };
+
+    assertEquals(Run.Outcome.CANCELLED, run(paragraphs).get().outcome());
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void theOwnerRunsWhatAnotherServerHasStarted() throws Exception {
+    String id = servers.get(1).start(note, "ann", Set.of());
+
+    assertThrows(AlreadyRunningException.class, () -> servers.get(2).start(note, "bob", Set.of()));
+    assertThrows(AlreadyRunningException.class, () -> run(new Paragraphs(1)));
+    TestNodes.await("the run on the owner", () -> servers.get(0).find(note, id).isPresent());
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1"), sent);
+  }
+
+  @Test
+  public void theHistoryKeepsTheLastRunsAndEndsWithItsNote() throws Exception {
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i <= KEPT; i++) {
+      ids.add(0, run(new Paragraphs(0)).get().id());
+    }
+    assertEquals(
+        ids.subList(0, KEPT),
+        servers.get(0).history(note).stream().map(Run::id).collect(Collectors.toList()));
+
+    removed.add(note);
+
+    TestNodes.await(
+        "the end of the history",
+        () -> {
+          servers.forEach(RunCoordinator::sweep);
+          return !servers.get(0).notesWithHistory().contains(note);
+        });
+  }
+
+  @Test
+  public void theCommitForAParagraphDoesNotGrowWithTheNote() throws Exception {
+    List<Integer> sizes = new ArrayList<>();
+    for (int count : List.of(1, 1_000)) {
+      run(
+          new Paragraphs(count) {
+            @Override
+            Step result(String id) {
+              Entry entry =
+                  Blocking.await(NODES.get(0).metadata.get(RunEntries.STATE + note)).get();
+              sizes.add(entry.getValue().getLock().getOwner().length());
+              return new Step(Step.Kind.ERROR, "enough");
+            }
+          });
+    }
+
+    assertEquals("only the digits of the count", 3, sizes.get(1) - sizes.get(0));
+  }
+
+  @Test
+  public void aParagraphThatTheNoteShowsAsDoneIsNotRepeated() throws Exception {
+    abandon();
+    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
+  }
+
+  @Test
+  public void aResultThatMayBeOfAnEarlierRunIsNoSuccess() throws Exception {
+    abandon();
+
+    Run run = resumed();
+
+    assertTrue(run.error(), run.error().contains("not known whether this paragraph has run"));
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aRunDoesNotGoOnAfterAnEarlierReleaseHasRunTheNote() throws Exception {
+    abandon();
+    states.put("p0", new ParagraphState("now", "now", true, null));
+    states.put("p2", new ParagraphState("later", "later", false, Step.DONE));
+
+    Run run = resumed();
+
+    assertTrue(run.error(), run.error().contains("paragraph p2 has run meanwhile"));
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aRunFailsIfAnEarlierReleaseKeepsItsNote() throws Exception {
+    abandon();
+    EntryValue claim = EntryValue.note(new NoteEntry("old:6000", "session"));
+    Blocking.await(
+        NODES.get(1).metadata.commit(List.of(EntryCommands.set(Keys.note(note), 0, claim))));
+
+    TestNodes.await(
+        "the end of the run",
+        () -> {
+          IntStream.range(0, 30).forEach(i -> servers.get(1).checkAll());
+          return !ended.isEmpty();
+        });
+
+    assertEquals(1, ended.size());
+    assertTrue(ended.get(0).error(), ended.get(0).error().startsWith("Server old:6000"));
+  }
+}

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.simulation;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.runs.LocalRun;
+import org.apache.zeppelin.clustering.runs.LocalRuns;
+import org.apache.zeppelin.clustering.runs.ParagraphState;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunPlan;
+import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.simulation.schedule.Trace;
+
+/** Simulates how Zeppelin executes paragraphs, and saves their states in the note. */
+final class SimulatedRuns implements LocalRuns {
+  private static final long RUNNING = 1;
+  private static final long FINISHED = 2;
+  private static final long FAILED = 3;
+  private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  private final Scheduler scheduler = Scheduler.current();
+  private final SimulatedZeppelin zeppelin;
+  private final NoteOwners owners;
+  private final RunPromises promises;
+
+  SimulatedRuns(SimulatedZeppelin zeppelin, NoteOwners owners, RunPromises promises) {
+    this.zeppelin = zeppelin;
+    this.owners = owners;
+    this.promises = promises;
+  }
+
+  @Override
+  public boolean listed(String noteId) {
+    return zeppelin.listed(noteId);
+  }
+
+  @Override
+  public boolean owns(String noteId) {
+    return owners.owns(noteId);
+  }
+
+  @Override
+  public void claim(String noteId) throws IOException {
+    owners.otherOwner(noteId, true);
+  }
+
+  @Override
+  public LocalRun open(Run run, Set<String> roles) throws IOException {
+    return new Execution(run, zeppelin.text(run.noteId()));
+  }
+
+  @Override
+  public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
+    promises.continued(run.id());
+    return open(run, Set.of());
+  }
+
+  @Override
+  public List<Schedule> schedules() {
+    return List.of();
+  }
+
+  private final class Execution implements LocalRun {
+    private final Run run;
+    private final SimulatedZeppelin.Text text;
+
+    Execution(Run run, SimulatedZeppelin.Text text) {
+      this.run = run;
+      this.text = text;
+    }
+
+    @Override
+    public RunPlan plan() {
+      return new RunPlan(RunPromises.PARAGRAPHS, this::state, false, 0, "");
+    }
+
+    @Override
+    public String isolation() {
+      return "";
+    }
+
+    @Override
+    public void begin() {}
+
+    @Override
+    public boolean lost() {
+      return text.removed || !owners.keeps(run.noteId());
+    }
+
+    private long get(String paragraph, String field) {
+      return text.edits.getOrDefault(paragraph + field, 0L);
+    }
+
+    @Override
+    public ParagraphState state(String paragraph) {
+      long status = get(paragraph, "status");
+      return new ParagraphState(
+          String.valueOf(get(paragraph, "started")),
+          String.valueOf(get(paragraph, "finished")),
+          status == RUNNING,
+          status > RUNNING ? step(status == FAILED) : null);
+    }
+
+    private Step step(boolean failed) {
+      return failed ? new Step(Step.Kind.ERROR, RunPromises.ERROR) : Step.DONE;
+    }
+
+    private void start(String paragraph) {
+      text.edits.put(paragraph + "status", 0L);
+      text.edits.put(paragraph + "started", scheduler.steps());
+    }
+
+    @Override
+    public Step execute(String paragraph, RunControl control) {
+      boolean first = promises.last(run, paragraph).isEmpty();
+      start(paragraph);
+      try {
+        control.sends(String.valueOf(get(paragraph, "started")), first, null);
+      } catch (IOException e) {
+        return new Step(Step.Kind.ERROR, e.getMessage());
+      }
+      // The server can be paused or lost between the commit and the call.
+      for (int i = scheduler.random(20); i >= 0; i--) {
+        scheduler.step();
+      }
+      return await(paragraph, promises.receive(run, paragraph), control);
+    }
+
+    @Override
+    public Step recover(String paragraph, RunControl control) {
+      start(paragraph);
+      return promises
+          .last(run, paragraph)
+          .map(job -> await(paragraph, job, control))
+          .orElse(new Step(Step.Kind.LOST, "The process does not have the run"));
+    }
+
+    /** The job can be that of an earlier run. It then counts as finished. */
+    private Step await(String paragraph, RunPromises.Job job, RunControl control) {
+      while (job.runId.equals(run.id()) && scheduler.nowNanos() < job.endNanos) {
+        if (control.left()) {
+          return Step.DONE;
+        }
+        control.arrived();
+        save(paragraph, RUNNING);
+        scheduler.await(() -> false, CHECK_NANOS);
+      }
+      text.edits.put(paragraph + "finished", scheduler.steps());
+      save(paragraph, job.fails ? FAILED : FINISHED);
+      return step(job.fails);
+    }
+
+    private void save(String paragraph, long status) {
+      if (get(paragraph, "status") != status) {
+        text.edits.put(paragraph + "status", status);
+        try {
+          zeppelin.save(run.noteId(), text);
+        } catch (IOException e) {
+          Trace.say("state of " + paragraph + " not saved: " + e.getMessage());
+        }
+      }
+    }
+
+    @Override
+    public void report(String paragraph, String error) {}
+
+    @Override
+    public void stopProcesses() {}
+
+    @Override
+    public void end(boolean ended) {}
+  }
+}
