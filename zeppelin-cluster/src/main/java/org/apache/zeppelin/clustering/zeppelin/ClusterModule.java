@@ -197,17 +197,8 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
-  public boolean cronFires(JobExecutionContext context) {
-    boolean fires = ScheduledNotes.fires(() -> joined.await().cron(), context);
-    if (fires) {
-      gateways.audit().scheduledRun(context.getJobDetail().getKey().getName());
-    }
-    return fires;
-  }
-
-  @Override
-  public void cronEnded(JobExecutionContext context) {
-    joined.await().cron().ended(context);
+  public void cronFires(JobExecutionContext context) {
+    ScheduledNotes.fires(() -> joined.await().cron(), context);
   }
 
   @Override
