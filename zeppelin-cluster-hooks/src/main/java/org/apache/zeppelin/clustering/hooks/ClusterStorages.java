@@ -25,8 +25,12 @@ public interface ClusterStorages {
    */
   void opens(NotebookRepo storage, String folder, FileObject root) throws IOException;
 
-  /** Called when Zeppelin has opened the storage of its configuration, before it reads a file. */
-  void configurationOpened(ConfigStorage storage);
+  /**
+   * Called when Zeppelin has opened the storage of its configuration, before it reads a file.
+   *
+   * @return the storage that Zeppelin must use
+   */
+  ConfigStorage configurationOpened(ConfigStorage storage);
 
   /**
    * Called when Zeppelin has opened its storages. Replaces them if the servers keep the notes on

@@ -25,7 +25,7 @@ final class SharedStateHooks {
             .method("setNotebookDirectory", STRING)
             .advice("StorageHooks$Folder"));
     hooks.add(
-        Hook.forPurpose("keep a copy of a configuration that is not on this machine")
+        Hook.forPurpose("keep a copy of the configuration, and share its directory")
             .in("storage.ConfigStorage")
             .method("createConfigStorage")
             .advice("StorageHooks$Configuration"));

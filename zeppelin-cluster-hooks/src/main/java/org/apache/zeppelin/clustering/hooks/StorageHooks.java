@@ -42,10 +42,10 @@ final class StorageHooks {
     private Configuration() {}
 
     @Advice.OnMethodExit
-    static void exit(@Advice.Return ConfigStorage storage) {
+    static void exit(@Advice.Return(readOnly = false) ConfigStorage storage) {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
-        cluster.storages().configurationOpened(storage);
+        storage = cluster.storages().configurationOpened(storage);
       }
     }
   }

@@ -105,8 +105,9 @@ final class SharedStorages implements ClusterStorages {
   }
 
   @Override
-  public void configurationOpened(ConfigStorage storage) {
+  public ConfigStorage configurationOpened(ConfigStorage storage) {
     keepConfiguration.accept(storage);
+    return SharedConfigStorage.of(configuration, storage);
   }
 
   @Override
