@@ -25,6 +25,7 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
  *   <li>{@code close MILLIS FILE}: {@code close} takes this time, and then writes the file
  *   <li>{@code pid FILE}: writes the pid to the file
  *   <li>{@code await FILE}: runs until the file exists, or the run is cancelled
+ *   <li>{@code hold FILE}: the same, and {@code close} waits for the end of the run
  *   <li>{@code require FILE}: fails unless the file exists
  * </ul>
  */
@@ -33,6 +34,8 @@ public final class SlowInterpreter extends Interpreter {
   private static final long POLL_MILLIS = 50;
 
   private final CountDownLatch cancelled = new CountDownLatch(1);
+  private final CountDownLatch released = new CountDownLatch(1);
+  private volatile boolean held;
   private volatile long closeMillis;
   private volatile Path closed;
 
@@ -82,6 +85,9 @@ public final class SlowInterpreter extends Interpreter {
   @Override
   public void close() throws InterpreterException {
     try {
+      if (held) {
+        released.await();
+      }
       if (closed != null) {
         TimeUnit.MILLISECONDS.sleep(closeMillis);
         Files.writeString(closed, "closed");
@@ -95,6 +101,7 @@ public final class SlowInterpreter extends Interpreter {
   public InterpreterResult interpret(String text, InterpreterContext context)
       throws InterpreterException {
     String pid = String.valueOf(ProcessHandle.current().pid());
+    held = text.contains("\nhold ");
     try {
       for (String line : text.strip().split("\n", -1)) {
         String[] words = line.split(" ", -1);
@@ -114,6 +121,10 @@ public final class SlowInterpreter extends Interpreter {
       }
     } catch (IOException | InterruptedException e) {
       throw new InterpreterException(e);
+    } finally {
+      if (held) {
+        released.countDown();
+      }
     }
     return new InterpreterResult(InterpreterResult.Code.SUCCESS, pid);
   }

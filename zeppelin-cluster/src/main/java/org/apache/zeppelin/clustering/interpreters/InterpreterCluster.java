@@ -153,7 +153,7 @@ public final class InterpreterCluster implements AutoCloseable {
     EventInbox inbox = new EventInbox(events, REMEMBERED_EVENT_SENDERS);
     this.rpc =
         new InterpreterRpc(
-            id, launcher, succession, managed, use, moves, runs, inbox, local.groups());
+            metadata, id, launcher, succession, managed, use, moves, runs, inbox, local.groups());
     this.watch =
         new ProcessWatch(metadata, id, changes, manager, succession, managed, local.groups(), lost);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);

@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterInterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterManagerService;
@@ -26,6 +28,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(InterpreterRpc.class);
 
+  private final Metadata metadata;
   private final String serverId;
   private final ProcessLauncher launcher;
   private final ProcessSuccession succession;
@@ -37,6 +40,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   private final LocalGroups groups;
 
   InterpreterRpc(
+      Metadata metadata,
       String serverId,
       ProcessLauncher launcher,
       ProcessSuccession succession,
@@ -46,6 +50,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       RunRegistry runs,
       EventInbox inbox,
       LocalGroups groups) {
+    this.metadata = metadata;
     this.serverId = serverId;
     this.launcher = launcher;
     this.succession = succession;
@@ -150,13 +155,27 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   }
 
   @Override
-  public void forget(ProcessRef process, String sessionId) {
-    if (sessionId.isEmpty()) {
+  public void forget(ProcessRef process, String sessionId) throws TException {
+    if (sessionId.equals(TerminationBroadcaster.ALL_RUNS)) {
+      cancelRuns(process);
+    } else if (sessionId.isEmpty()) {
       groups.forget(
           process.getInterpreterGroupId(), process.getEpoch(), "its manager has stopped it");
     } else {
       groups.forgetSession(process.getInterpreterGroupId(), process.getEpoch(), sessionId);
     }
+  }
+
+  private void cancelRuns(ProcessRef process) throws UnavailableException {
+    String group = process.getInterpreterGroupId();
+    try {
+      // The cancelled runs show the reason of the stop, which is in the entry.
+      Blocking.await(metadata.get(ProcessCommands.key(group)));
+    } catch (MetadataException e) {
+      throw new UnavailableException(e.getMessage());
+    }
+    groups.stopping(group, process.getEpoch());
+    groups.awaitCancellations(group);
   }
 
   @Override

@@ -17,6 +17,17 @@ public interface LocalGroups {
   void close(String interpreterGroupId);
 
   /**
+   * Like {@link #forget}, for a process that another server is stopping. Also begins to cancel this
+   * server's runs in it. Does not call the process on this thread.
+   */
+  void stopping(String interpreterGroupId, long epoch);
+
+  /**
+   * Waits, for a limited time, until the process has received the cancellations that have begun.
+   */
+  void awaitCancellations(String interpreterGroupId);
+
+  /**
    * Cancels this server's runs in one session of the process of that epoch, and removes the
    * session. Waits for a limited time if the process does not answer.
    */

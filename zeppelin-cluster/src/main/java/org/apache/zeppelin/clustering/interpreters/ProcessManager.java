@@ -150,7 +150,8 @@ final class ProcessManager {
       close(process, () -> {});
     } else if (!replaced) {
       // Only the entry keeps the next process from starting. Without it, this one must end at once.
-      close(process, () -> terminations.ofRuns(process.interpreterGroupId()));
+      ProcessRef ref = new ProcessRef(process.interpreterGroupId(), process.epoch());
+      close(process, () -> terminations.ofRuns(ref));
     }
     process.process().stop();
     ended(process);

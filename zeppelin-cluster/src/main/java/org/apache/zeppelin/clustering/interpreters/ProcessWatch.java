@@ -94,7 +94,7 @@ final class ProcessWatch implements MetadataListener {
         before.getValue().getProcess().getState() == ProcessState.RUNNING
             && after.getValue().getProcess().getState() == ProcessState.STOPPING;
     if (announced && before.getEpoch() == after.getEpoch() && managed.get(group).isEmpty()) {
-      groups.forget(group, after.getEpoch(), "its process is being stopped");
+      groups.stopping(group, after.getEpoch());
     }
   }
 

@@ -16,6 +16,12 @@ final class TerminationBroadcaster {
   private static final Logger LOGGER = LoggerFactory.getLogger(TerminationBroadcaster.class);
   private static final String WHOLE_PROCESS = "";
 
+  /** In place of a session: the process is being stopped. Older releases find no such session. */
+  static final String ALL_RUNS = "<all runs>";
+
+  /** Covers the wait of a server for a process that hangs, and leaves most of the time to close. */
+  private static final long CANCEL_MILLIS = 4_000;
+
   private final String serverId;
   private final Peers peers;
   private final LocalGroups groups;
@@ -28,25 +34,27 @@ final class TerminationBroadcaster {
     this.callTimeoutMillis = callTimeoutMillis;
   }
 
-  /** Before a process is stopped. Other members read this from the log. */
-  void ofRuns(String interpreterGroupId) {
-    groups.close(interpreterGroupId);
+  /** Before the interpreters of a process are closed: it accepts no cancellation during close. */
+  void ofRuns(ProcessRef process) {
+    groups.close(process.getInterpreterGroupId());
+    groups.awaitCancellations(process.getInterpreterGroupId());
+    tell(process, ALL_RUNS, Math.min(callTimeoutMillis, CANCEL_MILLIS));
   }
 
   void ofProcess(ProcessRef process, String reason) {
     groups.forget(process.getInterpreterGroupId(), process.getEpoch(), reason);
-    tell(process, WHOLE_PROCESS);
+    tell(process, WHOLE_PROCESS, callTimeoutMillis);
   }
 
   void ofSession(ProcessRef process, String sessionId) {
     groups.forgetSession(process.getInterpreterGroupId(), process.getEpoch(), sessionId);
-    tell(process, sessionId);
+    tell(process, sessionId, callTimeoutMillis);
   }
 
-  private void tell(ProcessRef process, String sessionId) {
+  private void tell(ProcessRef process, String sessionId, long timeoutMillis) {
     peers.callOthers(
         serverId,
-        callTimeoutMillis,
+        timeoutMillis,
         client -> {
           client.forget(process, sessionId);
           return null;

@@ -128,6 +128,14 @@ public final class FakeWorld {
     public void close(String interpreterGroupId) {}
 
     @Override
+    public void stopping(String interpreterGroupId, long epoch) {
+      forget(interpreterGroupId, epoch, "");
+    }
+
+    @Override
+    public void awaitCancellations(String interpreterGroupId) {}
+
+    @Override
     public void forgetSession(String interpreterGroupId, long epoch, String sessionId) {
       forgottenSessions.add(interpreterGroupId + "@" + epoch + "/" + sessionId);
     }

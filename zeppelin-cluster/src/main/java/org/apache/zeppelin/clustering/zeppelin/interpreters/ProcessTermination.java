@@ -23,7 +23,7 @@ final class ProcessTermination {
    * With Zeppelin's own 2.5 s, all waits together are shorter than the timeout of a call between
    * servers.
    */
-  private static final long WAIT_SECONDS = 3;
+  static final long WAIT_SECONDS = 3;
 
   private ProcessTermination() {}
 

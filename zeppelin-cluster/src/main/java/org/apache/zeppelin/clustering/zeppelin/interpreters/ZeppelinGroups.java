@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -37,6 +40,7 @@ public final class ZeppelinGroups implements LocalGroups {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinGroups.class);
 
   private static final String CHANGED = "its setting was changed";
+  private static final String STOPPING = "its process is being stopped";
 
   private final InterpreterSettingManager settings;
   private final AttachedProcesses inPlace;
@@ -45,6 +49,9 @@ public final class ZeppelinGroups implements LocalGroups {
   private final OutdatedGroups outdated = new OutdatedGroups();
   private final ThreadFlag creatingHere = new ThreadFlag();
   private final Map<String, Long> epochsHere = new ConcurrentHashMap<>();
+
+  /** The cancellations that other threads are sending, with the ids of their groups. */
+  private final Map<CompletableFuture<Void>, String> cancellations = new ConcurrentHashMap<>();
 
   public ZeppelinGroups(
       InterpreterSettingManager settings,
@@ -106,19 +113,83 @@ public final class ZeppelinGroups implements LocalGroups {
 
   @Override
   public void forget(String interpreterGroupId, long epoch, String reason) {
+    remove(interpreterGroupId, epoch, reason, session -> {}).ifPresent(place -> place.end(reason));
+  }
+
+  @Override
+  public void stopping(String interpreterGroupId, long epoch) {
+    // First: another thread that finds the group removed must find this.
+    CompletableFuture<Void> sent = beginCancellation(interpreterGroupId);
+    List<Job<?>> running = new ArrayList<>();
+    Optional<AttachedProcesses.Place> place =
+        remove(
+            interpreterGroupId,
+            epoch,
+            STOPPING,
+            session -> running.addAll(toAbort(interpreterGroupId, session)));
+    Runnable end =
+        () -> {
+          sent.complete(null);
+          place.ifPresent(p -> p.end(STOPPING));
+        };
+    if (running.isEmpty()) {
+      end.run();
+      return;
+    }
+    Runnable cancel =
+        () -> {
+          // Runs in a lost process end as ERROR.
+          if (place.map(p -> p.zeppelins().isRunning()).orElse(true)) {
+            // Each run sets its status itself, together with the reason of the stop.
+            running.stream().filter(job -> !job.isTerminated()).forEach(Job::abort);
+          }
+        };
+    DaemonThreads.start(
+        "cluster-stopping",
+        () -> {
+          ProcessTermination.returns("cluster-abort", cancel);
+          end.run();
+        });
+  }
+
+  private CompletableFuture<Void> beginCancellation(String interpreterGroupId) {
+    CompletableFuture<Void> sent = new CompletableFuture<>();
+    cancellations.put(sent, interpreterGroupId);
+    sent.completeOnTimeout(null, ProcessTermination.WAIT_SECONDS, TimeUnit.SECONDS)
+        .whenComplete((none, failure) -> cancellations.remove(sent));
+    return sent;
+  }
+
+  @Override
+  public void awaitCancellations(String interpreterGroupId) {
+    cancellations.forEach(
+        (sent, id) -> {
+          if (id.equals(interpreterGroupId)) {
+            sent.join();
+          }
+        });
+  }
+
+  /**
+   * Removes the group up to that epoch, and returns its connections, which are still open.
+   *
+   * @param before receives each session before it is removed
+   */
+  private Optional<AttachedProcesses.Place> remove(
+      String interpreterGroupId, long epoch, String reason, Consumer<List<Interpreter>> before) {
     Optional<AttachedProcesses.Place> place = inPlace.remove(interpreterGroupId, epoch);
     boolean startedHere = epochsHere.getOrDefault(interpreterGroupId, Long.MAX_VALUE) <= epoch;
     if (place.isEmpty() && !startedHere) {
-      return;
+      return place;
     }
     epochsHere.computeIfPresent(interpreterGroupId, (id, here) -> here <= epoch ? null : here);
     ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
     settings.removeInterpreterGroup(interpreterGroupId);
     if (group != null) {
-      List.copyOf(group.values()).forEach(interpreters -> drop(group, interpreters));
+      List.copyOf(group.values()).forEach(before.andThen(session -> drop(group, session)));
     }
-    place.ifPresent(p -> p.end(reason));
     LOGGER.info("Interpreter group removed group={}: {}", interpreterGroupId, reason);
+    return place;
   }
 
   /**
@@ -143,6 +214,7 @@ public final class ZeppelinGroups implements LocalGroups {
   public void outdate(InterpreterSetting setting, long version) {
     for (ManagedInterpreterGroup group : setting.getAllInterpreterGroups()) {
       outdated.add(group);
+      CompletableFuture<Void> sent = beginCancellation(group.getId());
       // Before the removal: a start that then creates the group again keeps its epoch.
       epochsHere.computeIfPresent(group.getId(), (id, here) -> here < version ? null : here);
       settings.removeInterpreterGroup(group.getId());
@@ -153,15 +225,16 @@ public final class ZeppelinGroups implements LocalGroups {
       }
       Optional<AttachedProcesses.Place> place = inPlace.remove(group.getId(), version);
       // On a separate thread, because it calls the process, which may hang.
-      DaemonThreads.start("cluster-outdated", () -> endUse(running, place, CHANGED));
+      DaemonThreads.start("cluster-outdated", () -> endUse(running, sent, place));
       LOGGER.info("Interpreter group removed group={}: {}", group.getId(), CHANGED);
     }
   }
 
   private static void endUse(
-      List<Job<?>> running, Optional<AttachedProcesses.Place> place, String reason) {
+      List<Job<?>> running, CompletableFuture<Void> sent, Optional<AttachedProcesses.Place> place) {
     running.forEach(ZeppelinGroups::abort);
-    place.ifPresent(p -> p.end(reason));
+    sent.complete(null);
+    place.ifPresent(p -> p.end(CHANGED));
   }
 
   @Override

@@ -93,6 +93,38 @@ public class ZeppelinGroupsTest {
     verify(run).abort();
   }
 
+  private Job<?> runInAProcess(boolean alive) {
+    Job<?> run = mock(Job.class);
+    when(run.getId()).thenReturn("paragraph");
+    OneByOne scheduler = new OneByOne();
+    scheduler.submit(run);
+    JobQueue.drain(scheduler);
+    sessionOfAnn(mock(RemoteInterpreter.class), scheduler);
+    when(inPlace.get(GROUP).orElseThrow().zeppelins().isRunning()).thenReturn(alive);
+    return run;
+  }
+
+  @Test
+  public void runsInALostProcessAreNotCancelled() {
+    Job<?> run = runInAProcess(false);
+    groups.stopping(GROUP, 5);
+    groups.awaitCancellations(GROUP);
+    verify(run, never()).abort();
+  }
+
+  @Test
+  public void runsAreCancelledOnceWhenAnotherServerStopsTheirProcess() {
+    Job<?> run = runInAProcess(true);
+    groups.stopping(GROUP, 4);
+    groups.awaitCancellations(GROUP);
+    verify(run, never()).abort();
+    // From the log, and from the manager.
+    groups.stopping(GROUP, 5);
+    groups.stopping(GROUP, 5);
+    groups.awaitCancellations(GROUP);
+    verify(run).abort();
+  }
+
   /** The scheduler of the session does not contain such a run. */
   @Test
   public void aRunThatHasBegunAgainIsCancelledWhenItsSessionIsClosed() {
