@@ -21,11 +21,14 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Trust;
 import org.junit.After;
 import org.junit.AfterClass;
@@ -44,6 +47,7 @@ public class SurroundingsIT {
 
   private static final int SERVERS = 3;
   private static final String PASSWORD = "key-store-password";
+  private static final String ELSEWHERE = "127.0.0.5";
 
   private static Path dir;
   private static Path hosts;
@@ -69,11 +73,17 @@ public class SurroundingsIT {
         RealCluster.up(
             dir,
             SERVERS,
-            Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + options),
+            Map.of(
+                "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + options,
+                "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + options),
             "--hosts",
             "127.0.0.1,127.0.0.1,127.0.0.1",
             "--names",
-            "node,process");
+            "node,process",
+            "--interpreter",
+            SlowInterpreter.install(FOLDER.getRoot().toPath()),
+            "--set",
+            "zeppelin.cluster.interpreter.close.timeout.ms=8000");
     cluster.awaitOnline(SERVERS);
     site = Files.readString(conf(3).resolve("zeppelin-site.xml"));
     ids = new ArrayList<>();
@@ -165,16 +175,7 @@ public class SurroundingsIT {
     Path certificate = certificate(keys);
     http = HttpClient.newBuilder().sslContext(Trust.of(certificate)).build();
     int port = URI.create(cluster.url(3)).getPort();
-    startThird(
-        "127.0.0.4",
-        Map.of(
-            "zeppelin.server.context.path", "/team/zeppelin",
-            "zeppelin.metric.enable.prometheus", "true",
-            "zeppelin.ssl", "true",
-            "zeppelin.server.ssl.port", String.valueOf(port),
-            "zeppelin.ssl.keystore.path", keys.toString(),
-            "zeppelin.ssl.keystore.type", "PKCS12",
-            "zeppelin.ssl.keystore.password", PASSWORD));
+    startThird("127.0.0.4", https(keys));
     String url = "https://localhost:" + port + "/team/zeppelin";
     cluster.await(
         "readiness", () -> get(url + "/health/readiness").statusCode(), status -> status == 200);
@@ -188,10 +189,18 @@ public class SurroundingsIT {
     assertContains(get(url + "/api/cluster/status").body(), "\"majority\":true");
     assertContains(get(url + "/metrics").body(), "zeppelin_cluster_");
     throughBalancers(certificate);
+  }
 
-    // The command of conf/zeppelin.service.d.
-    assertContains(command(3, "drain", "--wait", "--local"), ids.get(2) + " is drained");
-    assertEquals("DRAINING", cluster.server(1, 3).get("state").getAsString());
+  /** The settings of server 3 for HTTPS and a context path. */
+  private static Map<String, String> https(Path keys) {
+    return Map.of(
+        "zeppelin.server.context.path", "/team/zeppelin",
+        "zeppelin.metric.enable.prometheus", "true",
+        "zeppelin.ssl", "true",
+        "zeppelin.server.ssl.port", String.valueOf(URI.create(cluster.url(3)).getPort()),
+        "zeppelin.ssl.keystore.path", keys.toString(),
+        "zeppelin.ssl.keystore.type", "PKCS12",
+        "zeppelin.ssl.keystore.password", PASSWORD);
   }
 
   /** Changes the configurations as their comments say. Only server 3 fits them. */
@@ -228,9 +237,121 @@ public class SurroundingsIT {
   }
 
   @Test
+  public void theDropInDrainsAtAnotherAddressWithTlsAndAFailureEndsNoProcess() throws Exception {
+    Path keys = folder().resolve("keys.p12");
+    certificate(keys);
+    Map<String, String> settings = new HashMap<>(https(keys));
+    settings.put("zeppelin.server.addr", ELSEWHERE);
+    // dev/cluster.sh passes no variables to a server.
+    String[] variable = dropIn("Environment").split("=", 2);
+    settings.put(variable[0].toLowerCase(Locale.ROOT).replace('_', '.'), variable[1]);
+    String pid = cluster.run(1, "%sample pid").success();
+    String layout = Files.readString(dir.resolve("cluster"));
+    try {
+      // The script waits for the server at this address.
+      Files.writeString(dir.resolve("cluster"), layout.replace("127.0.0.1\n", ELSEWHERE + "\n"));
+      startThird(ELSEWHERE, settings);
+    } finally {
+      Files.writeString(dir.resolve("cluster"), layout);
+    }
+    awaitThird("ONLINE");
+    String url = "https://" + ELSEWHERE + ":" + settings.get("zeppelin.server.ssl.port");
+    http =
+        HttpClient.newBuilder()
+            .sslContext(Trust.of(keys.resolveSibling("certificate.pem")))
+            .build();
+    cluster.await(
+        "readiness",
+        () -> get(url + "/team/zeppelin/health/readiness").statusCode(),
+        status -> status == 200);
+    assertContains(execStop(3), ids.get(2) + " is drained");
+    awaitThird("DRAINING");
+    cluster.delete(1, "/cluster/servers/" + ids.get(2) + "/drain");
+
+    String move = "/cluster/processes/sample-shared_process/move";
+    cluster.await(
+        "server 3 as the manager",
+        () -> cluster.call(1, "POST", move, Map.of("server", ids.get(2))).statusCode(),
+        status -> status == 200);
+    Files.delete(keys);
+    assertContains(assertThrows(IOException.class, () -> execStop(3)).getMessage(), url);
+    cluster.script("stop", "3");
+    thirdRuns = false;
+    forgetThird();
+    assertEquals(pid, cluster.run(2, "%sample pid").success());
+    assertContains(cluster.log(3), "Server stopped without a drain");
+    // After a failed ExecStop, systemd runs no further one.
+    assertContains(dropIn("ExecStopPost"), "zeppelin-daemon.sh stop");
+  }
+
+  /** The only value that the systemd drop-in gives to this directive. */
+  private static String dropIn(String directive) throws IOException {
+    List<String> values =
+        Files.readAllLines(Balancer.conf("zeppelin.service.d/zeppelin-cluster.conf")).stream()
+            .filter(line -> line.matches(directive + "=.+"))
+            .map(line -> line.substring(directive.length() + 1))
+            .collect(Collectors.toList());
+    assertEquals(values.toString(), 1, values.size());
+    return values.get(0);
+  }
+
+  /** Runs the command of the drop-in. Only its two directories are replaced. */
+  private static String execStop(int server) throws Exception {
+    String bin = Path.of(System.getProperty("cluster.script")).getParent().toString();
+    List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
+    command.add("JAVA_HOME=" + System.getProperty("java.home"));
+    command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);
+    for (String word : dropIn("ExecStop").split(" ", -1)) {
+      command.add(
+          word.equals("/opt/zeppelin") ? home() : word.replace("/opt/zeppelin-cluster/bin", bin));
+    }
+    return cluster.execute(command);
+  }
+
+  @Test
+  public void runsOfAnotherServerAreCancelledBeforeClose() throws Exception {
+    endDuringARun(manager -> cluster.put(manager, "/interpreter/setting/restart/slow", null));
+    endDuringARun(
+        manager ->
+            cluster.changeSetting(
+                manager, "slow", body -> ZeppelinClient.setProperty(body, "colour", "red")));
+    String stop = "/cluster/processes/slow-shared_process/stop";
+    assertContains(
+        endDuringARun(manager -> cluster.post(manager, stop, null)),
+        "an administrator has stopped");
+  }
+
+  private interface End {
+    void at(int manager) throws IOException, InterruptedException;
+  }
+
+  /** Ends a process whose close waits for a run of another server, and returns the paragraph. */
+  private static String endDuringARun(End end) throws Exception {
+    Path files = folder();
+    cluster.run(1, "%slow close 0 " + files.resolve("closed")).success();
+    int manager = cluster.numberOf(1, cluster.process(1, "slow").get("server").getAsString());
+    int other = 3 - manager;
+    String note = cluster.note(other, files.getFileName().toString());
+    String text = "%slow pid " + files.resolve("pid") + "\nhold " + files.resolve("never");
+    String paragraph = cluster.paragraph(other, note, text);
+    cluster.start(other, note, paragraph);
+    cluster.await("the run", () -> Files.exists(files.resolve("pid")), begun -> begun);
+
+    end.at(manager);
+    assertFalse("close has timed out", cluster.log(manager).contains("Interpreters not closed"));
+    assertTrue(Files.exists(files.resolve("closed")));
+    return cluster
+        .await(
+            "the end of the run",
+            () -> cluster.paragraphOf(other, note, paragraph),
+            run -> run.get("status").getAsString().matches("ERROR|ABORT"))
+        .toString();
+  }
+
+  @Test
   public void theCommandForSystemdFindsAServerWithoutTls() throws Exception {
     try {
-      assertContains(command(2, "drain", "--wait", "--local"), ids.get(1) + " is drained");
+      assertContains(execStop(2), ids.get(1) + " is drained");
     } finally {
       cluster.delete(1, "/cluster/servers/" + ids.get(1) + "/drain");
       cluster.awaitReadiness(2, 200, "");
@@ -279,10 +400,16 @@ public class SurroundingsIT {
 
   private static void loseThird() throws Exception {
     cluster.script("kill", "3");
+    forgetThird();
+  }
+
+  private static void awaitThird(String state) throws Exception {
     cluster.await(
-        "the end of the session of server 3",
-        () -> cluster.server(1, 3).get("state").getAsString(),
-        "OFFLINE"::equals);
+        "server 3 " + state, () -> cluster.server(1, 3).get("state").getAsString(), state::equals);
+  }
+
+  private static void forgetThird() throws Exception {
+    awaitThird("OFFLINE");
     resolve("");
     cluster.awaitReadiness(1, 200, "");
     cluster.awaitReadiness(2, 200, "");
@@ -290,26 +417,28 @@ public class SurroundingsIT {
 
   /** Starts server 3 with the module's ports at this address. */
   private void startThird(String address, Map<String, String> settings) throws Exception {
-    StringBuilder more = new StringBuilder();
-    settings.forEach(
-        (name, value) ->
-            more.append("<property><name>" + name + "</name><value>" + value + "</value>")
-                .append("</property>\n"));
-    Files.writeString(
-        conf(3).resolve("zeppelin-site.xml"),
-        site.replaceFirst("(zeppelin\\.cluster\\.bind</name>\\s*<value>)[^<]*", "$1" + address)
-            .replace("</configuration>", more + "</configuration>"));
+    Map<String, String> all = new HashMap<>(settings);
+    all.put("zeppelin.cluster.bind", address);
+    String text = site;
+    for (Map.Entry<String, String> each : all.entrySet()) {
+      String name = "<name>" + each.getKey() + "</name>";
+      String property = "<property>" + name + "<value>" + each.getValue() + "</value></property>";
+      text =
+          text.replaceFirst("(?s)<property>\\s*" + name + ".*?</property>", "")
+              .replace("</configuration>", property + "\n</configuration>");
+    }
+    Files.writeString(conf(3).resolve("zeppelin-site.xml"), text);
     resolve(address + " node3");
     cluster.script("start", "3");
     thirdRuns = true;
   }
 
-  /** Creates a key store for localhost, and returns a PEM file with its certificate. */
+  /** Creates a key store for two hosts, and returns a PEM file with its certificate. */
   private static Path certificate(Path keys)
       throws IOException, InterruptedException, GeneralSecurityException {
     List<String> command = new ArrayList<>(List.of(tool("keytool"), "-keystore", keys.toString()));
     String key = "-genkeypair -alias web -keyalg EC -dname CN=localhost -ext san=dns:localhost";
-    command.addAll(List.of((key + " -storepass " + PASSWORD).split(" ")));
+    command.addAll(List.of((key + ",ip:" + ELSEWHERE + " -storepass " + PASSWORD).split(" ")));
     cluster.execute(command);
     KeyStore store = KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray());
     return Files.write(
@@ -328,9 +457,13 @@ public class SurroundingsIT {
     command.addAll(List.of(RealCluster.FAST_START.split(" ")));
     command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
     command.addAll(List.of(arguments));
-    String release = System.getProperty("cluster.zeppelin", "");
-    command.add(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    command.add(home());
     return cluster.execute(command);
+  }
+
+  private static String home() {
+    String release = System.getProperty("cluster.zeppelin", "");
+    return release.isEmpty() ? System.getProperty("zeppelin.home") : release;
   }
 
   private static String tool(String name) {

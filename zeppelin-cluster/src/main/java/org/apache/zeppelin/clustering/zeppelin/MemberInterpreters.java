@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -8,7 +9,9 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -39,10 +42,14 @@ import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates, connects and closes the objects for interpreter processes and their settings. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class MemberInterpreters implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(MemberInterpreters.class);
 
   private final ClusterServices services;
   private final InterpreterSettingManager manager;
@@ -148,20 +155,33 @@ final class MemberInterpreters implements AutoCloseable {
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
     this.conf = new ConfParagraphs(cluster);
     this.closer =
-        new InterpreterCloser(
-            cluster,
-            services.metadata(),
-            groups,
-            inPlace,
-            () ->
-                configured.recoveryStorage().isPresent()
-                    || services.servers().drain().filter(Drain.STAY::equals).isPresent());
+        new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     this.logs =
         new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()), identity);
     services.servers().reportAttached(inPlace::attached);
     services.servers().reportNotReady(new SettingReadiness(manager)::notReady);
+  }
+
+  /** Whether the processes of this server keep running if it stops now. */
+  private boolean processesStay() {
+    Optional<Drain> drain = services.servers().drain();
+    if (services.settings().recoveryStorage().isPresent()) {
+      return true;
+    }
+    return drain.isPresent()
+        ? drain.get() == Drain.STAY
+        : services.settings().keepOnStop()
+            && hasSuccessor(services.metadata().local(), services.servers().id());
+  }
+
+  /** True if another server is online, and can take over processes. */
+  static boolean hasSuccessor(MetadataView view, String self) {
+    return view.list(Servers.KEY_PREFIX).stream()
+        .map(entry -> entry.getValue().getServer())
+        .anyMatch(
+            server -> server.getState() == ServerState.ONLINE && !server.getId().equals(self));
   }
 
   private Set<String> releases() {
@@ -224,6 +244,9 @@ final class MemberInterpreters implements AutoCloseable {
 
   @Override
   public void close() {
+    if (services.settings().keepOnStop() && services.servers().drain().isEmpty()) {
+      LOGGER.warn("Server stopped without a drain processesKeepRunning={}", processesStay());
+    }
     plain.close();
     settings.close();
     values.close();

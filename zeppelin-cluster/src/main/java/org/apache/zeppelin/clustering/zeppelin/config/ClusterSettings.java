@@ -66,6 +66,7 @@ public final class ClusterSettings {
   private final PlacementSettings placement;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
+  private final boolean keepOnStop;
   private final RpcLimits rpcLimits;
   private final RpcClientSettings rpcClients;
   private final ProcessTls processTls;
@@ -120,6 +121,7 @@ public final class ClusterSettings {
             reader.whole(InterpreterSettings.CLOSE_TIMEOUT, 30_000, 100));
     this.rpcClients = ConnectionReader.clients(rpcLimits);
     this.recoveryStorage = reader.text("zeppelin.recovery.storage.class", "");
+    this.keepOnStop = reader.flag("zeppelin.cluster.interpreter.keep.on.stop");
     this.processTls = ConnectionReader.processTls(reader, security);
     this.maxTunnels = reader.whole("zeppelin.cluster.interpreter.tunnels.max", 512, 1);
     this.notes =
@@ -276,6 +278,11 @@ public final class ClusterSettings {
   public Optional<String> recoveryStorage() {
     return Optional.of(recoveryStorage)
         .filter(name -> !name.isEmpty() && !name.equals(NO_RECOVERY));
+  }
+
+  /** Whether a stop without a drain leaves the interpreter processes to other servers. */
+  public boolean keepOnStop() {
+    return keepOnStop;
   }
 
   public RpcLimits rpcLimits() {

@@ -94,7 +94,7 @@ final class SecurityReader {
    * @throws InvalidSettingException if they can, and zeppelin.cluster.insecure does not allow it
    */
   boolean insecure(SecuritySettings security, String bind, List<String> servers) {
-    boolean wanted = wanted();
+    boolean wanted = reader.flag(INSECURE);
     if (security.kind() != Kind.NONE) {
       return false;
     }
@@ -123,14 +123,6 @@ final class SecurityReader {
               + " to true");
     }
     return true;
-  }
-
-  private boolean wanted() {
-    String value = reader.text(INSECURE, "false");
-    if (!value.equals("true") && !value.equals("false")) {
-      throw SettingReader.wrong(INSECURE, value, "true or false");
-    }
-    return value.equals("true");
   }
 
   private boolean given(String name) {

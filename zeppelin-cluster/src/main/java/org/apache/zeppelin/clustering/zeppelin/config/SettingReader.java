@@ -47,6 +47,15 @@ final class SettingReader {
     return value == null ? otherwise : value.trim();
   }
 
+  /** The default is false. */
+  boolean flag(String name) {
+    String value = text(name, "false");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw wrong(name, value, "true or false");
+    }
+    return value.equals("true");
+  }
+
   long number(String name, long otherwise, long least) {
     String value = text(name, String.valueOf(otherwise));
     try {

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.junit.Test;
+
+/** Tests when a server that stops without a drain can leave its processes to another. */
+public class MemberInterpretersTest {
+
+  private final List<Entry> servers = new ArrayList<>();
+
+  private boolean hasSuccessorAfter(String id, ServerState state) {
+    ServerEntry server = new ServerEntry().setId(id).setState(state);
+    servers.add(new Entry(Keys.server(id), EntryValue.server(server), 1, 1, 0));
+    MetadataView view = mock(MetadataView.class);
+    when(view.list(Keys.SERVER_PREFIX)).thenReturn(servers);
+    return MemberInterpreters.hasSuccessor(view, "a:1");
+  }
+
+  @Test
+  public void onlyAnotherServerThatIsNotDrainedCanTakeOverProcesses() {
+    assertFalse(hasSuccessorAfter("a:1", ServerState.ONLINE));
+    assertFalse(hasSuccessorAfter("b:1", ServerState.DRAINING));
+    assertTrue(hasSuccessorAfter("c:1", ServerState.ONLINE));
+  }
+}
