@@ -346,6 +346,12 @@
       Zeppelin's home. It is read for each connection.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.mirror.ssh.config.file</name>
+    <value></value>
+    <description>Configuration of the program ssh for an SSH remote of the mirror, relative to
+      Zeppelin's home. If empty, ssh uses ~/.ssh of Zeppelin's user.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.mirror.interval.ms</name>
     <value>60000</value>
     <description>Time between two pushes to the mirror, in milliseconds.</description>
@@ -386,6 +392,12 @@
     <description>How long, in milliseconds, the interpreters of a process may take to close before the
       process is ended. Use the same value on all servers. zeppelin-daemon.sh kills a server that has not
       stopped after 40 s.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.interpreter.keep.on.stop</name>
+    <value>false</value>
+    <description>If true, interpreter processes keep running when this server stops without a drain, and
+      another online server takes them over. The last server ends them. The systemd drop-in sets it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.request.timeout.ms</name>

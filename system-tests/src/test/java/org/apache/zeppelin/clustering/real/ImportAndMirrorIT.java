@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -14,14 +15,19 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -29,15 +35,21 @@ import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Files go into a running cluster with the command import, and come out through the Git mirror. */
+/**
+ * Files go into a running cluster with the command import, and come out through the Git mirror. The
+ * servers share one directory for their configuration, which they write with Hadoop.
+ */
 public class ImportAndMirrorIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final String HISTORY = "LIST_REVISION_HISTORY";
+  private static final String TOKEN = "token-of-the-mirror";
 
   private static Path servers;
   private static Path remote;
+  private static GitRemote host;
+  private static Path configuration;
   private static Path login;
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -49,12 +61,16 @@ public class ImportAndMirrorIT {
     Files.writeString(
         Files.createDirectories(servers.resolve("n1/notebook")).resolve("cut_2CUT00001.zpln"), "{");
     remote = FOLDER.newFolder().toPath();
+    host = new GitRemote(FOLDER.newFolder().toPath(), remote, TOKEN);
+    configuration = FOLDER.newFolder().toPath();
     login = Files.writeString(FOLDER.newFile().toPath(), "ann:spring");
     Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
     Path shiro = FOLDER.newFile().toPath();
     Logins.write(shiro);
     Files.writeString(shiro, Files.readString(shiro).replace("[urls]", "[urls]\n/metrics = anon"));
     List<String> options = new ArrayList<>(List.of("--shiro", shiro.toString()));
+    options.addAll(List.of("--zeppelin", zeppelinWithHadoop().toString()));
+    host.settings().forEach(setting -> options.addAll(List.of("--set", setting)));
     for (String setting :
         List.of(
             "zeppelin.notebook.public=false",
@@ -62,11 +78,14 @@ public class ImportAndMirrorIT {
             "zeppelin.metric.enable.prometheus=true",
             "zeppelin.cluster.notes.storage=auto",
             "zeppelin.cluster.notes.former.check.ms=500",
-            "zeppelin.cluster.mirror.url=" + remote,
+            "zeppelin.config.storage.class=org.apache.zeppelin.storage.FileSystemConfigStorage",
+            "zeppelin.config.fs.dir=file://" + configuration,
             "zeppelin.cluster.mirror.interval.ms=500")) {
       options.addAll(List.of("--set", setting));
     }
-    cluster = RealCluster.up(servers, 2, options.toArray(new String[0]));
+    Map<String, String> jvm =
+        Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " " + host.trust());
+    cluster = RealCluster.up(servers, 2, jvm, options.toArray(new String[0]));
     git("init", "--bare", "-b", "zeppelin-cluster");
     ann = cluster.asSoonAsPossible(2, "ann", "spring");
     bob = cluster.asSoonAsPossible(2, "bob", "autumn");
@@ -77,8 +96,29 @@ public class ImportAndMirrorIT {
         status -> status == 200);
   }
 
+  /** Links to the files of the release, and to the client of Hadoop that Spark has. */
+  private static Path zeppelinWithHadoop() throws IOException {
+    String release = System.getProperty("cluster.zeppelin", "");
+    Path home = FOLDER.newFolder().toPath();
+    link(home, Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release), "*");
+    Path script = Path.of(System.getProperty("cluster.script"));
+    link(home, script.resolveSibling("spark/target/spark/jars"), "hadoop-client-*.jar");
+    return home;
+  }
+
+  private static void link(Path from, Path to, String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(to.toAbsolutePath(), glob)) {
+      for (Path file : files) {
+        Files.createSymbolicLink(from.resolve(file.getFileName()), file);
+      }
+    }
+  }
+
   @AfterClass
   public static void down() throws IOException {
+    if (host != null) {
+      host.close();
+    }
     if (cluster != null) {
       cluster.close();
     }
@@ -282,6 +322,120 @@ public class ImportAndMirrorIT {
     }
     String pushes = "This server pushes to the Git mirror";
     assertTrue(cluster.log(1).contains(pushes) != cluster.log(2).contains(pushes));
+  }
+
+  @Test
+  public void theMirrorMovesToAServerThatCanPushOverSshOrHttps() throws Exception {
+    assumeTrue("sshd cannot run", host.hasSsh());
+    String next = TOKEN + "-renewed";
+    try {
+      host.accept(next);
+      awaitPushOfLargeNote("2SSH00001");
+
+      host.acceptKey(false);
+      awaitText(() -> cluster.log(2), "Permission denied (publickey)");
+      host.knowHost(false);
+      host.acceptKey(true);
+      awaitText(() -> cluster.log(2), "Host key verification failed");
+      awaitText(() -> cluster.log(1), "not authorized");
+      String failure = ".*has failed on (%s[^\"]*not authorized|%s[^\"]*Host key).*";
+      String either = String.format(failure, id(1), id(2));
+      String page =
+          ann.await(
+              "the server with its failure",
+              () -> ann.get(1, "/cluster/status").toString(),
+              status -> status.matches(either));
+      assertFalse(page, page.contains(TOKEN));
+
+      Files.writeString(host.tokenFile(), next);
+      awaitPushOfLargeNote("2HTTPS001");
+    } finally {
+      Files.writeString(host.tokenFile(), next);
+      host.acceptKey(true);
+      host.knowHost(true);
+    }
+    git("fsck", "--strict");
+    for (int server : List.of(1, 2)) {
+      String shown = cluster.log(server) + metrics(server) + ann.get(server, "/configurations/all");
+      assertFalse("the token on server " + server, shown.contains(TOKEN));
+    }
+  }
+
+  private static String id(int server) throws IOException, InterruptedException {
+    return ann.server(1, server).get("id").getAsString();
+  }
+
+  /** JGit sends a request of over 1 MiB in chunks. */
+  private static void awaitPushOfLargeNote(String id) throws IOException, InterruptedException {
+    byte[] bytes = new byte[1_200_000];
+    new Random(id.hashCode()).nextBytes(bytes);
+    String text = note(id, Base64.getMimeEncoder().encodeToString(bytes));
+    ann.post(1, "/cluster/import", Map.of("id", id, "path", "/large/" + id, "text", text));
+    awaitText(() -> git("ls-tree", "-r", "HEAD"), id + ".zpln");
+  }
+
+  @Test
+  public void serversThatShareTheirConfigurationReplaceItsFilesInOneStep() throws Exception {
+    List<String> names =
+        List.of("interpreter.json", "notebook-authorization.json", "credentials.json");
+    for (String name : names) {
+      Files.writeString(configuration.resolve(name + ".tmp"), "written by another server");
+    }
+    changeConfiguration("first");
+    ExecutorService thread = Executors.newSingleThreadExecutor();
+    try {
+      Future<?> changes =
+          thread.submit(
+              () -> {
+                changeConfiguration("second");
+                return null;
+              });
+      // As a server that starts meanwhile.
+      while (!changes.isDone()) {
+        for (String name : names) {
+          String text = Files.readString(configuration.resolve(name));
+          assertFalse(name, new Gson().fromJson(text, JsonObject.class).entrySet().isEmpty());
+        }
+      }
+      changes.get();
+    } finally {
+      thread.shutdownNow();
+    }
+    for (String name : names) {
+      assertHas(Files.readString(configuration.resolve(name + ".tmp")), "another server");
+    }
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"),
+        Files.getPosixFilePermissions(configuration.resolve("credentials.json")));
+  }
+
+  /** Changes all three files, and waits until they are written. */
+  private static void changeConfiguration(String word) throws IOException, InterruptedException {
+    ann.changeSetting(1, "md", body -> ZeppelinClient.setProperty(body, "word", word));
+    String id = ann.note(2, "configuration/" + word);
+    ann.put(1, "/credential", Map.of("entity", word, "username", "ann", "password", "any"));
+    awaitText(() -> Files.readString(configuration.resolve("interpreter.json")), word);
+    awaitText(() -> Files.readString(configuration.resolve("notebook-authorization.json")), id);
+    awaitText(() -> Files.readString(configuration.resolve("credentials.json")), word);
+  }
+
+  @Test
+  public void withASharedStorageTheImportNamesTheWayThatWorks() throws Exception {
+    Path dir = FOLDER.newFolder().toPath();
+    Path files = FOLDER.newFolder().toPath();
+    Path file = Files.writeString(files.resolve("new_2NEW00001.zpln"), note("2NEW00001", "text"));
+    try (RealCluster shared = RealCluster.up(dir, 1, "--set", RealCluster.SHARED_STORAGE)) {
+      shared.awaitOnline(1);
+      assertHas(
+          CommandLine.at(dir, 1, 5, "import", files.toString(), "--url", shared.url(1)),
+          "Put the files there, and reload the notes");
+      assertEquals("[]", shared.get(1, "/notebook").toString());
+      Files.copy(file, dir.resolve("notebook").resolve(file.getFileName()));
+      try (Browser page = Browser.open(shared, 1, shared.note(1, "open"))) {
+        page.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
+        awaitText(() -> shared.get(1, "/notebook"), "2NEW00001");
+      }
+    }
   }
 
   private static String metrics(int server) throws IOException, InterruptedException {

@@ -36,8 +36,10 @@ import org.slf4j.LoggerFactory;
  * Pushes the notes to a Git remote, with the files of a backup and a commit for each revision.
  *
  * <p>The entry {@code lock/mirror} names the one server that pushes, and has its last result.
- * Another server takes over when that session has ended. The remote's history says which revisions
- * it has. After its first round, a server reads only the notes whose pointers have changed.
+ * Another server takes over when that session has ended, or after a failure. A server that has
+ * failed tries again when all others have, or when none has for an interval. The remote's history
+ * says which revisions it has. After its first round, a server reads only the notes whose pointers
+ * have changed.
  *
  * <p>One thread calls {@link #run}; any thread may read.
  */
@@ -45,7 +47,9 @@ public final class GitMirror {
 
   private static final Logger LOG = LoggerFactory.getLogger(GitMirror.class);
 
-  /** Its texts are the server, and lines with the fields of {@link State}. */
+  /**
+   * Its texts are the server of the last round, and lines with the other fields of {@link State}.
+   */
   private static final String KEY = Keys.LOCK_PREFIX + "mirror";
 
   /** A stored revision has no author. These entries have them until the push, by revision id. */
@@ -65,9 +69,21 @@ public final class GitMirror {
   /** The lists of revisions that the remote has completely, by note id. */
   private final Map<String, SegmentPointer> lists = new HashMap<>();
 
+  /** Why the last round of this server has failed; empty if it has not. */
+  private String ownFailure = "";
+
+  /** The number of failures after that round; 0 if a round has succeeded since. */
+  private long failedAt;
+
+  /** The version of the entry one interval ago. */
+  private long seenVersion;
+
   /** The result of the last round. Immutable. */
   public static final class State {
+    /** Of the server that pushes; empty after a failure, until the next one begins. */
     private final String session;
+
+    private final String server;
 
     /** The begin of the last round that succeeded; 0 if there is none. */
     private final long goodMillis;
@@ -75,8 +91,9 @@ public final class GitMirror {
     private final long failures;
     private final String failure;
 
-    private State(String session, long goodMillis, long failures, String failure) {
+    private State(String session, String server, long goodMillis, long failures, String failure) {
       this.session = session;
+      this.server = server;
       this.goodMillis = goodMillis;
       this.failures = failures;
       this.failure = failure;
@@ -88,7 +105,14 @@ public final class GitMirror {
               .map(present -> present.getValue().getLock().getOwnerSession())
               .orElse("\n0\n0\n")
               .split("\n", -1);
-      return new State(lines[0], Long.parseLong(lines[1]), Long.parseLong(lines[2]), lines[3]);
+      String server = entry.map(present -> present.getValue().getLock().getOwner()).orElse("");
+      return new State(
+          lines[0], server, Long.parseLong(lines[1]), Long.parseLong(lines[2]), lines[3]);
+    }
+
+    /** Id of the server that ran the last round; empty before the first. */
+    public String server() {
+      return server;
     }
 
     /** Number of rounds that have failed since the last good one. */
@@ -156,39 +180,57 @@ public final class GitMirror {
     }
     Optional<Entry> entry = view.get(KEY);
     State last = State.of(entry);
+    boolean unchanged = EntryCommands.version(entry) == seenVersion;
+    seenVersion = EntryCommands.version(entry);
+    if (last.failures == 0) {
+      failedAt = 0;
+      ownFailure = "";
+    }
     try {
       if (!last.session.equals(session)) {
-        State claim = new State(session, last.goodMillis, last.failures, last.failure);
-        if (view.session(last.session).isPresent() || !commit(entry, claim, List.of())) {
+        State claim = new State(session, last.server, last.goodMillis, last.failures, last.failure);
+        if (view.session(last.session).isPresent()
+            || !(unchanged || othersHaveTried(view, last))
+            || !commit(session, entry, claim, List.of())) {
           return;
         }
-        LOG.info("This server pushes to the Git mirror session={}", session);
+        if (last.failures == 0) {
+          LOG.info("This server pushes to the Git mirror session={}", session);
+        }
       }
       long beginMillis = wallMillis.getAsLong();
       Round round = new Round();
       String failure = round.run();
-      if (!failure.equals(last.failure)) {
+      if (failure.isEmpty() ? last.failures > 0 : !failure.equals(ownFailure)) {
         LOG.warn("Git mirror {}", failure.isEmpty() ? "works again" : "failed reason=" + failure);
       }
+      String self = metadata.serverId();
       State next =
           failure.isEmpty()
-              ? new State(session, beginMillis, 0, "")
-              : new State(session, last.goodMillis, last.failures + 1, failure);
+              ? new State(session, self, beginMillis, 0, "")
+              : new State("", self, last.goodMillis, last.failures + 1, failure);
+      ownFailure = failure;
+      failedAt = next.failures;
       entry = Blocking.await(metadata.get(KEY));
       if (State.of(entry).session.equals(session)) {
-        commit(entry, next, round.pushedAuthors);
+        commit(session, entry, next, round.pushedAuthors);
       }
     } catch (MetadataException e) {
       LOG.debug("State of the Git mirror not committed", e);
     }
   }
 
-  private boolean commit(Optional<Entry> present, State state, List<Command> with) {
+  /** Otherwise, two servers that fail could keep the task from a third. */
+  private boolean othersHaveTried(MetadataView view, State last) {
+    return failedAt == 0 || last.failures - failedAt >= view.list(Keys.SERVER_PREFIX).size() - 1;
+  }
+
+  private boolean commit(String session, Optional<Entry> present, State state, List<Command> with) {
     String lines =
         state.session + "\n" + state.goodMillis + "\n" + state.failures + "\n" + state.failure;
-    EntryValue value = EntryValue.lock(new LockEntry(metadata.serverId(), lines));
+    EntryValue value = EntryValue.lock(new LockEntry(state.server, lines));
     List<Command> commands = new ArrayList<>();
-    commands.add(EntryCommands.requireSession(state.session));
+    commands.add(EntryCommands.requireSession(session));
     commands.add(EntryCommands.set(KEY, EntryCommands.version(present), value));
     commands.addAll(with);
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
@@ -208,7 +250,7 @@ public final class GitMirror {
       } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) {
         failure = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
       }
-      failure = Words.printable(branch.withoutPassword(failure));
+      failure = Words.printable(branch.explain(failure));
       return failure.substring(0, Math.min(failure.length(), FAILURE_CHARS));
     }
 

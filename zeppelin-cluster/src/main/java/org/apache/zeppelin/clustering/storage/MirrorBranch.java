@@ -37,6 +37,7 @@ import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.RefSpec;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
 import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.TransportGitSsh;
 import org.eclipse.jgit.transport.URIish;
 import org.eclipse.jgit.transport.UsernamePasswordCredentialsProvider;
 import org.eclipse.jgit.util.FileUtils;
@@ -61,6 +62,7 @@ final class MirrorBranch {
   private final Path directory;
   private final long freeMinBytes;
   private final String branch;
+  private final OpenSsh ssh;
 
   /** The trailers and ids of the remote's commits. */
   private final Set<String> pushed = new HashSet<>();
@@ -87,6 +89,7 @@ final class MirrorBranch {
     this.directory = directory;
     this.freeMinBytes = freeMinBytes;
     this.branch = Constants.R_HEADS + settings.branch;
+    this.ssh = new OpenSsh(settings.sshConfig, directory.resolve("ssh-errors"));
   }
 
   /** Begins a round. Returns true if the branch has changed since the last one. */
@@ -293,14 +296,24 @@ final class MirrorBranch {
           (int) Math.min(Short.MAX_VALUE, TimeUnit.MILLISECONDS.toSeconds(settings.timeoutMillis)));
       transport.setCredentialsProvider(
           new UsernamePasswordCredentialsProvider(settings.user, password));
+      if (transport instanceof TransportGitSsh) {
+        ((TransportGitSsh) transport).setSshSessionFactory(ssh);
+      }
       return transport;
     } catch (URISyntaxException e) {
       throw new IOException("Invalid URL: " + e.getMessage(), e);
     }
   }
 
-  /** The answer of a remote can repeat the password. */
-  String withoutPassword(String text) {
+  /**
+   * Ends a round: adds the messages of ssh to its failure, and removes the password, which the
+   * answer of a remote can repeat.
+   *
+   * @param failure empty if there was none
+   */
+  String explain(String failure) {
+    String errors = ssh.takeErrors();
+    String text = failure.isEmpty() || errors.isEmpty() ? failure : errors + " (" + failure + ")";
     return password.isEmpty() ? text : text.replace(password, "***");
   }
 }

@@ -11,6 +11,7 @@ public final class MirrorSettings {
   final String branch;
   final String user;
   final Optional<Path> passwordFile;
+  final Optional<Path> sshConfig;
   final long intervalMillis;
   final long timeoutMillis;
 
@@ -23,12 +24,14 @@ public final class MirrorSettings {
       String branch,
       String user,
       Optional<Path> passwordFile,
+      Optional<Path> sshConfig,
       long intervalMillis,
       long timeoutMillis) {
     this.url = url;
     this.branch = branch;
     this.user = user;
     this.passwordFile = passwordFile;
+    this.sshConfig = sshConfig;
     this.intervalMillis = intervalMillis;
     this.timeoutMillis = timeoutMillis;
   }

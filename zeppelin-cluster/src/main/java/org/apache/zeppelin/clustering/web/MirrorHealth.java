@@ -13,9 +13,10 @@ final class MirrorHealth {
 
   /**
    * @param delay empty before the first push
+   * @param server name of the server that made the last attempt
    * @param failure of the last attempt; empty if there was none
    */
-  static Statement of(Optional<Duration> delay, String failure) {
+  static Statement of(Optional<Duration> delay, String server, String failure) {
     String title =
         delay
             .map(time -> "The Git mirror was up to date " + Words.time(time) + " ago.")
@@ -24,11 +25,12 @@ final class MirrorHealth {
         ? Statement.of(
             delay.isPresent() ? Level.OK : Level.INFO,
             title,
-            "Readers of the remote see all notes, also private ones.")
+            (delay.isPresent() ? server + " pushes. " : "")
+                + "Readers of the remote see all notes, also private ones.")
         : Statement.of(
             Level.WARNING,
             title,
-            "The last attempt has failed. " + failure + ".",
-            "Check the remote and the settings zeppelin.cluster.mirror.*.");
+            "The last attempt has failed on " + server + ". " + failure + ".",
+            "Check the remote, and the settings zeppelin.cluster.mirror.* on " + server + ".");
   }
 }

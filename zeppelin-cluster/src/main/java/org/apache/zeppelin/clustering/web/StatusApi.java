@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.storage.GitMirror;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 
 /**
@@ -130,7 +131,12 @@ public final class StatusApi {
         .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
     storage
         .flatMap(OwnStorage::mirror)
-        .ifPresent(mirror -> all.add(MirrorHealth.of(mirror.delay(), mirror.state().failure())));
+        .ifPresent(
+            mirror -> {
+              GitMirror.State last = mirror.state();
+              String server = names.getOrDefault(last.server(), last.server());
+              all.add(MirrorHealth.of(mirror.delay(), server, last.failure()));
+            });
     if (all.stream().anyMatch(statement -> statement.level() == Statement.Level.WARNING)) {
       all.removeIf(
           statement -> statement.level() == Statement.Level.OK && health.contains(statement));

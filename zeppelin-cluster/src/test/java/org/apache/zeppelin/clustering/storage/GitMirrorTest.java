@@ -32,6 +32,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
 import org.junit.Before;
@@ -79,7 +81,8 @@ public class GitMirrorTest {
   }
 
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
-    MirrorSettings settings = new MirrorSettings(url, "notes", "ann", password, 1_000, 5_000);
+    MirrorSettings settings =
+        new MirrorSettings(url, "notes", "ann", password, Optional.empty(), 1_000, 5_000);
     branch = new MirrorBranch(settings, folder.newFolder().toPath(), 0);
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
   }
@@ -201,6 +204,57 @@ public class GitMirrorTest {
     save("A", "/a", "three");
     mirror.run("a");
     assertEquals("two", git("show", "HEAD:a_A.zpln"));
+  }
+
+  private void online(String... servers) {
+    for (String server : servers) {
+      String id = server + ":1";
+      ServerEntry entry = new ServerEntry(id, server, 2, 3, 4, ServerState.ONLINE, List.of(), "1");
+      notes.put(Keys.server(id), EntryValue.server(entry));
+    }
+  }
+
+  private GitMirror broken() throws IOException {
+    return mirror(remote.resolveSibling("missing").toString(), Optional.empty());
+  }
+
+  @Test
+  public void eachServerGetsItsTurnAfterAFailureAndOneThatCanPushKeepsTheTask() throws Exception {
+    commit(Commands.open("c", "c:1"));
+    online("a", "b", "c");
+    GitMirror first = broken();
+    GitMirror second = broken();
+    save("A", "/a", "one");
+    Path away = Files.move(remote, remote.resolveSibling("away"));
+    for (int failures = 3; failures <= 6; failures += 3) {
+      first.run("a");
+      second.run("b");
+      // Is earlier than the third server, but has just had its turn.
+      first.run("a");
+      mirror.run("c");
+      assertEquals(failures, mirror.state().failures());
+    }
+    Files.move(away, remote);
+    for (String text : List.of("two", "three")) {
+      save("A", "/a", text);
+      first.run("a");
+      second.run("b");
+      mirror.run("c");
+      assertEquals(text, git("show", "HEAD:a_A.zpln"));
+    }
+    first.run("a");
+    assertEquals(0, mirror.state().failures());
+  }
+
+  @Test
+  public void aServerTriesAgainIfNoOtherTakesTheTask() throws Exception {
+    online("a", "b");
+    Path away = Files.move(remote, remote.resolveSibling("away"));
+    mirror.run("a");
+    Files.move(away, remote);
+    mirror.run("a");
+    assertEquals(1, mirror.state().failures());
+    push();
   }
 
   @Test
