@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -37,6 +38,11 @@ public class ImportIT {
           logged -> logged);
       cluster.awaitReadiness(1, NOT_READY, "The storage of notes is not ready");
       assertEquals("[]", cluster.get(1, "/notebook").toString());
+      Path files = folder.newFolder().toPath();
+      Files.writeString(files.resolve("early_" + NOTE + ".zpln"), "{\"paragraphs\":[]}");
+      String refusal =
+          CommandLine.at(dir, 1, 5, "import", files.toString(), "--url", cluster.url(1));
+      assertTrue(refusal, refusal.contains("is not complete. Try again later"));
 
       Files.delete(marker);
       cluster.awaitReadiness(1, 200, "cluster");
