@@ -397,7 +397,8 @@
     <name>zeppelin.cluster.interpreter.keep.on.stop</name>
     <value>false</value>
     <description>If true, interpreter processes keep running when this server stops without a drain, and
-      another online server takes them over. The last server ends them. The systemd drop-in sets it.</description>
+      another online server takes them over when the cluster has a majority. The last server ends its
+      own. The systemd drop-in sets it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.request.timeout.ms</name>
