@@ -35,6 +35,16 @@
       with an address of this machine. Required if several servers run on one machine.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.members.file</name>
+    <value></value>
+    <description>File with all servers that the cluster should have, one host:port in a line, as in
+      the Helm chart. Replace it in one step. The leader adds listed servers when they run, and
+      removes the others when they are drained or down. A new cluster forms only if no listed
+      server has data. A listed server that was removed renames its zeppelin.cluster.dir and exits;
+      at its next start, it joins as a new one. With this file, zeppelin.cluster.server can be
+      missing in zeppelin.cluster.addr; such a server never forms a cluster.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.bind</name>
     <value></value>
     <description>Per server: the address on which the Raft port and the service port listen. Empty:
@@ -373,6 +383,14 @@
     <value>600000</value>
     <description>How long, in milliseconds, a drained server waits for notes and interpreter
       processes that are in use. Then it gives them to other servers anyway.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.drain.file</name>
+    <value></value>
+    <description>Per server: when this file appears, the server drains itself. If the file has the
+      word restart, idle interpreter processes end; otherwise they stay. The server deletes the file
+      when it has no work and a majority of the voters stays online with all notes, or when the
+      whole cluster stops. For scripts without a login.</description>
   </property>
   <property>
     <name>zeppelin.cluster.call.timeout.ms</name>

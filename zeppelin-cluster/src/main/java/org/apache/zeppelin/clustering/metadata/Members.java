@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import java.util.List;
+
 /** Reads and changes the members of the cluster. Thread-safe. */
 public interface Members {
 
@@ -9,6 +11,9 @@ public interface Members {
    * block.
    */
   Membership present();
+
+  /** Returns those of the servers that run and belong to no cluster. Blocks while it asks them. */
+  List<String> waiting(List<String> servers);
 
   /**
    * Adds a server that is running and waits to join. Blocks until the change is committed. Has no

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Settings of the metadata layer on one server. The defaults suit a cluster in one data center.
@@ -13,6 +14,7 @@ public final class MetadataSettings {
 
   private final String serverId;
   private final List<String> servers;
+  private final Optional<MembersFile> membersFile;
   private final String bindAddress;
   private final Path storageDir;
   private final String clusterName;
@@ -30,6 +32,7 @@ public final class MetadataSettings {
   private MetadataSettings(Builder builder) {
     serverId = Objects.requireNonNull(builder.serverId, "serverId");
     servers = List.copyOf(builder.servers);
+    membersFile = builder.membersFile;
     bindAddress = Objects.requireNonNull(builder.bindAddress, "bindAddress");
     storageDir = Objects.requireNonNull(builder.storageDir, "storageDir");
     clusterName = Objects.requireNonNull(builder.clusterName, "clusterName");
@@ -43,7 +46,9 @@ public final class MetadataSettings {
     retryQueueMaxEntries = builder.retryQueueMaxEntries;
     retryQueueMaxBytes = builder.retryQueueMaxBytes;
     format = builder.format;
-    check(servers.contains(serverId), "serverId " + serverId + " is not among " + servers);
+    check(
+        servers.contains(serverId) || membersFile.isPresent(),
+        "serverId " + serverId + " is not among " + servers);
     for (String server : servers) {
       check(server.matches(".+:\\d{1,5}"), "server " + server + " is not host:port");
     }
@@ -74,7 +79,7 @@ public final class MetadataSettings {
     return new Builder();
   }
 
-  /** This server's entry in {@link #servers()}. */
+  /** This server's entry in {@link #servers()} or in the {@link #membersFile()}. */
   public String serverId() {
     return serverId;
   }
@@ -82,6 +87,20 @@ public final class MetadataSettings {
   /** All servers as {@code host:port}. The list must be the same on every server. */
   public List<String> servers() {
     return servers;
+  }
+
+  /** Empty if an administrator adds and removes the members. */
+  public Optional<MembersFile> membersFile() {
+    return membersFile;
+  }
+
+  /**
+   * The servers in the {@link #membersFile()}; empty without one.
+   *
+   * @throws MetadataException if the file cannot be used
+   */
+  public List<String> listed() {
+    return membersFile.map(MembersFile::read).orElse(List.of());
   }
 
   /** Address on which the Raft port listens; 0.0.0.0 for all interfaces. */
@@ -151,6 +170,7 @@ public final class MetadataSettings {
 
     private String serverId;
     private List<String> servers = List.of();
+    private Optional<MembersFile> membersFile = Optional.empty();
     private String bindAddress = "127.0.0.1";
     private Path storageDir;
     private String clusterName = "zeppelin";
@@ -176,6 +196,12 @@ public final class MetadataSettings {
     /** Required. */
     public Builder servers(List<String> value) {
       servers = value;
+      return this;
+    }
+
+    /** Default none. With one, a server that is not among {@link #servers} can join. */
+    public Builder membersFile(Optional<MembersFile> value) {
+      membersFile = value;
       return this;
     }
 

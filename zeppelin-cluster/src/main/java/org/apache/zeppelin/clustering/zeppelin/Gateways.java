@@ -10,7 +10,6 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.CredentialsFile;
@@ -119,12 +118,7 @@ final class Gateways implements AutoCloseable {
                     (noteIds, names) -> rights.allowed(Right.READ, noteIds, names)),
                 new ClusterActions(
                     services.servers(),
-                    new MemberControl(
-                        services.metadata(),
-                        services.members(),
-                        services.servers(),
-                        (server, others) ->
-                            services.storage().map(s -> s.canSpare(server, others)).orElse(true)),
+                    services.memberControl(),
                     user -> logins().end(user),
                     this::backUp,
                     () -> joined.await().imports().ready(),

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.GroupInfoRequestProto;
@@ -19,6 +20,7 @@ import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
@@ -51,23 +53,32 @@ final class ClusterFormation implements AutoCloseable {
   /**
    * Waits without a timeout until a server reports a cluster, or all report none at the same time.
    *
-   * @param others the other servers in the settings
+   * <p>A server that is not in zeppelin.cluster.addr forms no cluster, and waits until one has a
+   * log.
+   *
+   * @param known the other servers in the settings; they can change during the wait
    * @param told gets a message for people when other servers are missing, and every minute
    * @return the answers that decide the start
    * @throws MetadataException if the Raft port cannot be used, or the thread is interrupted
    */
-  List<PeerStatus> await(PeerStatusClient client, List<String> others, Consumer<String> told) {
+  List<PeerStatus> await(
+      PeerStatusClient client, Supplier<List<String>> known, Consumer<String> told) {
+    boolean mayForm = settings.servers().contains(settings.serverId());
     List<String> named = List.of();
     long toldAt = 0;
     for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LAST_PAUSE_MILLIS)) {
+      List<String> others = known.get();
       List<PeerStatus> answers = client.askAll(others, settings.attemptTimeoutMillis());
-      if (StartupDecision.isCertain(settings.serverId(), others, answers)) {
+      if (mayForm
+          ? StartupDecision.isCertain(settings.serverId(), others, answers)
+          : answers.stream().anyMatch(answer -> answer.belongs() && answer.hasLog())) {
         return answers;
       }
       listen();
       List<String> silent = new ArrayList<>(others);
       answers.forEach(answer -> silent.remove(answer.by()));
-      if (!silent.equals(named) || System.nanoTime() - toldAt >= TELL_NANOS) {
+      if (!silent.isEmpty()
+          && (!silent.equals(named) || System.nanoTime() - toldAt >= TELL_NANOS)) {
         told.accept(message(silent, client));
         named = silent;
         toldAt = System.nanoTime();
@@ -82,13 +93,18 @@ final class ClusterFormation implements AutoCloseable {
   }
 
   private String message(List<String> silent, PeerStatusClient client) {
+    String setting =
+        "zeppelin.cluster.addr"
+            + (settings.membersFile().isPresent() ? " and " + MembersFile.SETTING : "");
     return "Server "
         + settings.serverId()
-        + " has no metadata, and waits for all servers in zeppelin.cluster.addr: one of them may"
-        + " have the data of an existing cluster. No answer from: "
+        + " has no metadata, and waits for all servers in "
+        + setting
+        + ": one of them may have the data of an existing cluster. No answer from: "
         + String.join(", ", silent)
-        + ". Start these servers. For a new cluster without them, remove them from"
-        + " zeppelin.cluster.addr on all servers. If disks were lost, see \"Lost disks\" in"
+        + ". Start these servers. For a new cluster without them, remove them from "
+        + setting
+        + " on all servers. If disks were lost, see \"Lost disks\" in"
         + " docs/storage.md. Last errors: "
         + silent.stream()
             .map(server -> server + " (" + client.lastError(server) + ")")

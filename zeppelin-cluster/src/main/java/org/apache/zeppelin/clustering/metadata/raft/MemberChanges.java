@@ -91,6 +91,14 @@ final class MemberChanges implements Members {
   }
 
   @Override
+  public List<String> waiting(List<String> servers) {
+    return statusClient.askAll(servers, settings.attemptTimeoutMillis()).stream()
+        .filter(status -> !status.belongs())
+        .map(PeerStatus::by)
+        .collect(Collectors.toList());
+  }
+
+  @Override
   public void add(String server) {
     if (!Membership.isServer(server)) {
       throw new MetadataException("'" + server + "' is not host:port");

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.slf4j.Logger;
@@ -49,15 +54,35 @@ final class MembershipMonitor {
     StartupDecision startup = StartupDecision.of(settings.serverId(), former, told);
     if (startup == StartupDecision.REMOVED) {
       throw new MetadataException(
-          removed(StartupDecision.leader(told).get())
-              + ". To add it again, move aside "
-              + settings.storageDir()
-              + ", start the server and add it as a new one");
+          removed(StartupDecision.leader(told).get()) + ". " + prepareReturn());
     }
     emptied =
         startup == StartupDecision.JOIN
             && told.stream().anyMatch(t -> t.members().contains(settings.serverId()));
     return startup == StartupDecision.JOIN;
+  }
+
+  /** A removed server can only return as a new one. Returns what to do, for people. */
+  private String prepareReturn() {
+    Path home = settings.storageDir().toAbsolutePath().normalize();
+    String byHand =
+        "To add it again, move aside "
+            + settings.storageDir()
+            + ", start the server and add it as a new one";
+    if (!settings.listed().contains(settings.serverId())) {
+      return byHand;
+    }
+    String time = Instant.now().toString().replace(":", "");
+    Path aside = home.resolveSibling(home.getFileName() + ".removed-" + time);
+    try {
+      new DurableFiles().move(home, aside);
+    } catch (IOException e) {
+      return "Its data cannot be moved (" + e + "). " + byHand;
+    }
+    return MembersFile.SETTING
+        + " lists it, so its data were moved to "
+        + aside
+        + ". At its next start, it joins as a new server";
   }
 
   private String removed(PeerStatus leader) {
@@ -129,6 +154,13 @@ final class MembershipMonitor {
           + " vote, until the leader sends the metadata. If there is no leader, start the servers"
           + " that are down. If these have lost the metadata, too, see \"Lost disks\" in"
           + " docs/storage.md";
+    }
+    if (settings.membersFile().isPresent()) {
+      return "Server "
+          + settings.serverId()
+          + " waits to be added to the cluster. The leader adds it when "
+          + MembersFile.SETTING
+          + " lists it";
     }
     return "Server "
         + settings.serverId()

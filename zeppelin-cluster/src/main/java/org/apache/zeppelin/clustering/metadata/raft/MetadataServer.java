@@ -3,9 +3,12 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -187,7 +190,9 @@ public final class MetadataServer implements AutoCloseable {
     List<PeerStatus> others = askOthers(former, told);
     boolean join = membershipMonitor.joins(former, others);
     if (!former) {
-      node.identity().begin(StartupDecision.identity(join, others));
+      List<PeerStatus> first = new ArrayList<>(others);
+      first.removeIf(other -> !settings.servers().contains(other.by()));
+      node.identity().begin(StartupDecision.identity(join, first));
     }
     role = new LeaderRole(duties, node::leadingTerm);
     answers = new LeaderAnswers(answering, role, requests.reads()::confirm, appliedState::reached);
@@ -216,11 +221,19 @@ public final class MetadataServer implements AutoCloseable {
 
   private List<PeerStatus> askOthers(boolean former, Consumer<String> told) {
     if (former) {
-      return statusClient.askPatiently(membership.others(), settings.attemptTimeoutMillis());
+      return statusClient.askPatiently(known(), settings.attemptTimeoutMillis());
     }
     try (ClusterFormation formation = new ClusterFormation(settings, channels)) {
-      return formation.await(statusClient, membership.others(), told);
+      return formation.await(statusClient, this::known, told);
     }
+  }
+
+  /** The other servers that can lead the cluster, or have its only log. */
+  private List<String> known() {
+    Set<String> known = new TreeSet<>(membership.others());
+    known.addAll(settings.listed());
+    known.remove(settings.serverId());
+    return List.copyOf(known);
   }
 
   /**

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
 /** The checked list of servers in {@code zeppelin.cluster.addr}, and this server's entry in it. */
@@ -62,11 +64,18 @@ final class ClusterAddress {
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
   static ClusterAddress read(SettingReader reader) {
-    return parse(
-        reader.text(ADDR, ""),
-        reader.text(SERVER, ""),
-        ClusterAddress::resolves,
-        ClusterAddress::isHere);
+    String addr = reader.text(ADDR, "");
+    String server = reader.text(SERVER, "");
+    boolean mayJoin =
+        Membership.isServer(server) && !reader.text(MembersFile.SETTING, "").isEmpty();
+    if (!mayJoin || Stream.of(addr.split(",")).map(String::trim).anyMatch(server::equals)) {
+      return parse(addr, server, ClusterAddress::resolves, ClusterAddress::isHere);
+    }
+    // Not a first member: the leader adds this server when the file lists it.
+    ClusterAddress all =
+        parse(addr + "," + server, server, ClusterAddress::resolves, ClusterAddress::isHere);
+    return new ClusterAddress(
+        all.servers.subList(0, all.servers.size() - 1), server, all.unresolved);
   }
 
   private static boolean resolves(String host) {

@@ -79,6 +79,7 @@ public final class ClusterSettings {
   private final LoginSettings logins;
   private final long cronWaitMillis;
   private final long drainWaitMillis;
+  private final Optional<Path> drainFile;
   private final long valuesTimeoutMillis;
   private final ZeppelinConfiguration zeppelin;
   private final Set<String> names;
@@ -140,6 +141,10 @@ public final class ClusterSettings {
             reader.whole("zeppelin.cluster.login.max.per.user", 1_000, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
+    this.drainFile =
+        Optional.of(reader.text("zeppelin.cluster.drain.file", ""))
+            .filter(file -> !file.isEmpty())
+            .map(Path.of(home)::resolve);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
     this.names = reader.names();
   }
@@ -339,6 +344,11 @@ public final class ClusterSettings {
   /** How long a drained server waits for notes and processes that are in use. */
   public long drainWaitMillis() {
     return drainWaitMillis;
+  }
+
+  /** The file with which a script drains this server; empty if there is none. */
+  public Optional<Path> drainFile() {
+    return drainFile;
   }
 
   /** How long {@code z.get} waits for the other interpreter processes of the cluster. */

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /** Reads how the metadata is replicated. */
@@ -33,6 +35,7 @@ final class MetadataReader {
     return MetadataSettings.builder()
         .serverId(address.self())
         .servers(address.servers())
+        .membersFile(membersFile(reader, home))
         .bindAddress(bind)
         .storageDir(home.resolve(reader.text("zeppelin.cluster.dir", "cluster")))
         .clusterName(clusterName)
@@ -45,5 +48,11 @@ final class MetadataReader {
         .retryQueueMaxBytes(reader.number("zeppelin.cluster.retry.max.bytes", 16_777_216, 65_536))
         .format(format)
         .build();
+  }
+
+  private static Optional<MembersFile> membersFile(SettingReader reader, Path home) {
+    return Optional.of(reader.text(MembersFile.SETTING, ""))
+        .filter(name -> !name.isEmpty())
+        .map(name -> new MembersFile(home.resolve(name)));
   }
 }

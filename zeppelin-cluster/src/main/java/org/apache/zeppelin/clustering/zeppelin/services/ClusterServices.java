@@ -4,9 +4,12 @@ package org.apache.zeppelin.clustering.zeppelin.services;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
@@ -14,6 +17,7 @@ import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.metadata.Members;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
@@ -29,8 +33,11 @@ import org.apache.zeppelin.clustering.rpc.RpcSockets;
 import org.apache.zeppelin.clustering.rpc.TunnelClients;
 import org.apache.zeppelin.clustering.rpc.TunnelServer;
 import org.apache.zeppelin.clustering.security.ClusterTls;
+import org.apache.zeppelin.clustering.servers.DrainFile;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
+import org.apache.zeppelin.clustering.servers.ListedMembers;
 import org.apache.zeppelin.clustering.servers.LostServers;
+import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
@@ -51,6 +58,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterServices {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterServices.class);
+  private static final long DRAIN_FILE_MILLIS = 250;
   private static final int PROBE_TIMEOUT_MILLIS = 1_000;
   private static final int PROCESS_CONNECT_TIMEOUT_MILLIS = 5_000;
 
@@ -73,6 +81,13 @@ public final class ClusterServices {
   private final CompletableFuture<Void> directoryChecked = new CompletableFuture<>();
   private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
   private final InstallReport report;
+
+  /** Two threads, because a change of the members can take half a minute. */
+  private final ScheduledExecutorService membersTimer =
+      DaemonThreads.scheduler("cluster-members-file");
+
+  private final ScheduledExecutorService drainTimer = DaemonThreads.scheduler("cluster-drain-file");
+  private volatile boolean joined;
   private volatile boolean storageFenced;
 
   public ClusterServices(ClusterSettings settings, String release) {
@@ -183,6 +198,8 @@ public final class ClusterServices {
     if (settings.insecure()) {
       LOGGER.warn(SecurityWarning.warning(settings));
     }
+    // Before the waits below: a server that waits can be stopped at once.
+    settings.drainFile().ifPresent(this::watchDrainFile);
     tls.ifPresent(ClusterTls::start);
     try {
       rpc.start();
@@ -204,12 +221,32 @@ public final class ClusterServices {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
     }
+    joined = true;
     metadataServer.identify();
     storage.ifPresent(OwnStorage::start);
     settings.mirror().ifPresent(git -> storage.orElseThrow().startMirror(git, servers::session));
+    settings.metadata().membersFile().ifPresent(file -> followMembersFile(file, refuse));
     // In the background: a server without a majority must start, and tell its users so.
     DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
     return first;
+  }
+
+  private void watchDrainFile(Path file) {
+    DrainFile drain =
+        new DrainFile(file, metadata, servers, () -> joined && metadataServer.problem().isEmpty());
+    DaemonThreads.repeat(drainTimer, drain, 0, DRAIN_FILE_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void followMembersFile(MembersFile file, Consumer<RuntimeException> refuse) {
+    ListedMembers listed =
+        new ListedMembers(
+            file,
+            metadata,
+            members(),
+            memberControl(),
+            metadataServer::problem,
+            why -> refuse.accept(new StartRefusedException(why)));
+    DaemonThreads.repeat(membersTimer, listed, 0, 1, TimeUnit.SECONDS);
   }
 
   private void checkDirectory(Consumer<RuntimeException> refuse) {
@@ -280,6 +317,15 @@ public final class ClusterServices {
     return metadataServer.members();
   }
 
+  /** Changes the members only if the cluster keeps its majority and its notes. */
+  public MemberControl memberControl() {
+    return new MemberControl(
+        metadata,
+        members(),
+        servers,
+        (server, others) -> storage.map(own -> own.canSpare(server, others)).orElse(true));
+  }
+
   public Servers servers() {
     return servers;
   }
@@ -321,6 +367,8 @@ public final class ClusterServices {
   }
 
   public void close() {
+    membersTimer.shutdownNow();
+    drainTimer.shutdownNow();
     metadataServer.stepDown();
     rpc.close();
     leader.close();

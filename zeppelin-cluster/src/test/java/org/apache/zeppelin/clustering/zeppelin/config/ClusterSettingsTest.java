@@ -12,6 +12,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Before;
@@ -48,6 +49,16 @@ public class ClusterSettingsTest {
     assertEquals(3, ClusterSettings.read(configuration).metadata().format());
     set("zeppelin.cluster.notes.storage", "shared");
     assertEquals(2, ClusterSettings.read(configuration).metadata().format());
+  }
+
+  @Test
+  public void onlyWithAFileOfMembersAServerNeedNotBeAFirstMember() {
+    set("zeppelin.cluster.server", "localhost:6001");
+    assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration));
+    set("zeppelin.cluster.members.file", "members");
+    ClusterSettings settings = ClusterSettings.read(configuration);
+    assertEquals("localhost:6001", settings.self());
+    assertEquals(List.of("localhost:6000"), settings.metadata().servers());
   }
 
   private Optional<Path> sharedDirectory(String storage, String directory) {

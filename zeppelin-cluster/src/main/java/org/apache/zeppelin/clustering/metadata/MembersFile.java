@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Lists the servers that the cluster should have, one in a line. Another program, such as the
+ * kubelet, replaces the file while servers run, so each call reads it. Thread-safe.
+ */
+public final class MembersFile {
+
+  public static final String SETTING = "zeppelin.cluster.members.file";
+
+  private final Path file;
+
+  public MembersFile(Path file) {
+    this.file = file;
+  }
+
+  /**
+   * Returns at least one server, each as {@code host:port}.
+   *
+   * @throws MetadataException if the file cannot be used; the message says what to change
+   */
+  public List<String> read() {
+    List<String> servers;
+    try {
+      servers =
+          Files.readAllLines(file).stream()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty())
+              .distinct()
+              .collect(Collectors.toList());
+    } catch (IOException e) {
+      throw unusable("cannot be read (" + e + ")");
+    }
+    if (servers.isEmpty()) {
+      throw unusable("is empty");
+    }
+    for (String server : servers) {
+      if (!Membership.isServer(server)) {
+        throw unusable("has the line '" + server + "'");
+      }
+    }
+    return servers;
+  }
+
+  private MetadataException unusable(String problem) {
+    return new MetadataException(
+        "The file " + file + " of " + SETTING + " " + problem + ": write one host:port in a line");
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.servers;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a script prepare the stop of this server without a login. While the file exists, the server
+ * drains itself. It deletes the file when the cluster can do without it. One thread calls {@link
+ * #run} repeatedly.
+ *
+ * <p>Several servers can be stopped at once. Each commits its drain before it counts the others,
+ * and counts none that is drained. So those that stop first leave a majority behind.
+ */
+public final class DrainFile implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DrainFile.class);
+
+  private final Path file;
+  private final Metadata metadata;
+  private final Servers servers;
+  private final BooleanSupplier member;
+  private String reported = "";
+
+  /**
+   * @param member false before this server has joined the cluster, and after it has left
+   */
+  public DrainFile(Path file, Metadata metadata, Servers servers, BooleanSupplier member) {
+    this.file = file;
+    this.metadata = metadata;
+    this.servers = servers;
+    this.member = member;
+  }
+
+  @Override
+  public void run() {
+    if (!Files.exists(file)) {
+      return;
+    }
+    String problem;
+    try {
+      problem = prepare().orElse("");
+      if (problem.isEmpty()) {
+        LOG.info("Server can be stopped, deleting the drain file file={}", file);
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      problem = e.toString();
+    } catch (MetadataException | ServerChangeException e) {
+      problem = String.valueOf(e.getMessage());
+    }
+    if (!problem.isEmpty() && !problem.equals(reported)) {
+      LOG.info("Server cannot be stopped yet reason={}", problem);
+    }
+    reported = problem;
+  }
+
+  /** Returns why this server must keep running. */
+  private Optional<String> prepare() throws IOException {
+    String self = servers.id();
+    if (!member.getAsBoolean() || !metadata.status().majority()) {
+      return Optional.empty();
+    }
+    List<ServerView> all = servers.list();
+    List<ServerView> staying =
+        all.stream()
+            .filter(server -> server.state() == ServerState.ONLINE && !server.id().equals(self))
+            .collect(Collectors.toList());
+    Optional<ServerView> own = all.stream().filter(server -> server.id().equals(self)).findAny();
+    // Without a server that stays, the whole cluster stops.
+    if (staying.isEmpty() || own.isEmpty()) {
+      return Optional.empty();
+    }
+    Drain processes = processes();
+    if (own.get().state() != ServerState.OFFLINE
+        && !own.get().drain().equals(Optional.of(processes))) {
+      servers.drain(self, processes);
+      return Optional.of("the drain has just begun");
+    }
+    RemainingWork left = RemainingWork.read(metadata);
+    if (left.notes(self) + left.processes(self) + own.get().runs() > 0) {
+      return Optional.of("it has notes, processes or running paragraphs");
+    }
+    Membership members = metadata.status().members();
+    long voters =
+        staying.stream().filter(server -> members.votes(server.id()) && hasNotes(server)).count();
+    return members.votes(self) && voters < members.majority()
+        ? Optional.of("no majority of the voters would be online with all notes")
+        : Optional.empty();
+  }
+
+  private Drain processes() throws IOException {
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+    return text.equals("restart") ? Drain.RESTART : Drain.STAY;
+  }
+
+  /** A server with a shared storage reports no notes. */
+  private static boolean hasNotes(ServerView server) {
+    return server.load().filter(l -> !l.isSetNotes() || l.getNotes().isComplete()).isPresent();
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.servers;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Checks when one or several of five voters may stop. */
+public class DrainFileTest {
+
+  private static final List<String> ALL = List.of("a", "b", "c", "d", "e");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final Metadata metadata = mock(Metadata.class);
+  private final Servers servers = mock(Servers.class);
+  private final Map<String, Drain> drains = new HashMap<>();
+  private final Set<String> incomplete = new HashSet<>();
+  private List<String> unreachable = List.of();
+  private boolean member = true;
+  private int runs;
+  private String self;
+
+  @Before
+  public void fiveVoters() {
+    Membership members = Membership.of(ALL, List.of());
+    when(metadata.status())
+        .thenAnswer(call -> new MetadataStatus(Optional.empty(), 1, false, members, unreachable));
+    when(metadata.list(anyString())).thenReturn(CompletableFuture.completedFuture(List.of()));
+    when(servers.id()).thenAnswer(call -> self);
+    when(servers.list())
+        .thenAnswer(call -> ALL.stream().map(this::view).collect(Collectors.toList()));
+    doAnswer(call -> drains.put(call.getArgument(0), call.getArgument(1)))
+        .when(servers)
+        .drain(any(), any());
+  }
+
+  private ServerView view(String id) {
+    ServerEntry entry = Drain.put(new ServerEntry().setId(id), Optional.ofNullable(drains.get(id)));
+    Load load = new Load().setNotes(new NoteCopies().setComplete(!incomplete.contains(id)));
+    return ServerView.present(
+        entry, Optional.of(new ServerLoad().setLoad(load).setRunCount(runs)), false);
+  }
+
+  /** Lets the server handle its file once. */
+  private boolean mayStop(String server, String content) throws IOException {
+    self = server;
+    Path file = Files.writeString(folder.getRoot().toPath().resolve("drain"), content);
+    new DrainFile(file, metadata, servers, () -> member).run();
+    return !Files.exists(file);
+  }
+
+  @Test
+  public void aServerStopsWhenItIsDrainedAndNothingRuns() throws IOException {
+    assertFalse(mayStop("a", "restart\n"));
+    assertFalse(mayStop("b", ""));
+    assertEquals(Map.of("a", Drain.RESTART, "b", Drain.STAY), drains);
+    runs = 1;
+    assertFalse(mayStop("a", "restart\n"));
+    runs = 0;
+    assertTrue(mayStop("a", "restart\n"));
+  }
+
+  @Test
+  public void aVoterWithoutAllNotesDoesNotCount() throws IOException {
+    drains.put("a", Drain.STAY);
+    incomplete.addAll(List.of("b", "c"));
+    assertFalse(mayStop("a", "stay"));
+    incomplete.remove("c");
+    assertTrue(mayStop("a", "stay"));
+  }
+
+  @Test
+  public void nothingDelaysAServerWithoutAClusterToProtect() throws IOException {
+    member = false;
+    assertTrue(mayStop("a", "stay"));
+    member = true;
+    unreachable = List.of("b", "c", "d");
+    assertTrue(mayStop("a", "stay"));
+    unreachable = List.of();
+    ALL.forEach(server -> drains.put(server, Drain.STAY));
+    assertTrue(mayStop("a", "stay"));
+  }
+
+  @Test
+  public void inAnyOrderAMajorityKeepsRunning() throws IOException {
+    for (int seed = 0; seed < 40; seed++) {
+      Random random = new Random(seed);
+      drains.clear();
+      List<String> asked = ALL.subList(0, 1 + seed % 4);
+      List<String> turns = new ArrayList<>(asked);
+      turns.addAll(asked);
+      Collections.shuffle(turns, random);
+      Set<String> stopped = new HashSet<>();
+      for (String server : turns) {
+        if (mayStop(server, "stay")) {
+          stopped.add(server);
+        }
+      }
+      assertTrue("seed " + seed + ": " + stopped, stopped.size() <= 2);
+      assertTrue("seed " + seed, asked.size() > 2 || stopped.containsAll(asked));
+    }
+  }
+}
