@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs external programs and waits for their end. */
-final class Shell {
+public final class Shell {
 
   private Shell() {}
 
   /** Returns the output of the program. If the program fails, the exception contains the output. */
-  static String run(String... command) throws IOException, InterruptedException {
+  public static String run(String... command) throws IOException, InterruptedException {
     return run(Map.of(), "", command);
   }
 
@@ -32,7 +32,7 @@ final class Shell {
   }
 
   /** Returns true if the program succeeds. */
-  static boolean works(String... command) throws InterruptedException {
+  public static boolean works(String... command) throws InterruptedException {
     try {
       run(command);
       return true;

@@ -58,6 +58,11 @@ public class ArchiveIT extends InstallScripts {
   }
 
   @Test
+  public void itHasAllFilesOfTheHelmChart() throws Exception {
+    succeed(command("diff", "-r", DEV.resolveSibling("conf/helm"), archive.resolve("conf/helm")));
+  }
+
+  @Test
   public void linksOfItsPagesLeadToItsFiles() throws Exception {
     List<String> broken = new ArrayList<>();
     List<Path> pages;

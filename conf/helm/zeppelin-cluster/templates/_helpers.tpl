@@ -1,0 +1,104 @@
+{{/* SPDX-License-Identifier: Apache-2.0 */}}
+
+{{- define "zeppelin-cluster.selector" -}}
+app.kubernetes.io/name: zeppelin-cluster
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "zeppelin-cluster.labels" -}}
+{{ include "zeppelin-cluster.selector" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{/* What follows the name of a pod in the id of its server. */}}
+{{- define "zeppelin-cluster.suffix" -}}
+.{{ .Release.Name }}-members.{{ .Release.Namespace }}.svc:6000
+{{- end }}
+
+{{/* The ids of the first pods, one in a line. Takes a list of the root context and their number. */}}
+{{- define "zeppelin-cluster.servers" -}}
+{{- $root := first . }}
+{{- range until (int (last .)) }}
+{{- $root.Release.Name }}-{{ . }}{{ include "zeppelin-cluster.suffix" $root }}
+{{ end }}
+{{- end }}
+
+{{/* Zeppelin's context path without a final slash. */}}
+{{- define "zeppelin-cluster.path" -}}
+{{ get .Values.settings "zeppelin.server.context.path" | trimAll "/" | printf "/%s" | trimSuffix "/" }}
+{{- end }}
+
+{{- define "zeppelin-cluster.scheme" -}}
+{{ get .Values.settings "zeppelin.ssl" | toString | eq "true" | ternary "https" "http" }}
+{{- end }}
+
+{{/* Takes a list of the root context, and liveness or readiness. */}}
+{{- define "zeppelin-cluster.probe" -}}
+httpGet:
+  path: {{ printf "%s/health/%s" (include "zeppelin-cluster.path" (first .)) (last .) | quote }}
+  port: web
+  scheme: {{ include "zeppelin-cluster.scheme" (first .) | upper }}
+timeoutSeconds: 5
+{{- end }}
+
+{{/* Takes a list of the name and the values of a volume. */}}
+{{- define "zeppelin-cluster.claim" -}}
+- metadata:
+    name: {{ first . }}
+  spec:
+    accessModes: [ReadWriteOnce]
+    {{- with (last .).className }}
+    storageClassName: {{ quote . }}
+    {{- end }}
+    resources:
+      requests:
+        storage: {{ (last .).size }}
+{{- end }}
+
+{{/*
+zeppelin-site.xml. A change restarts the pods, so nothing here may depend on the number of replicas.
+Zeppelin's own files are inside the directory of the cluster: a removed server leaves all behind.
+*/}}
+{{- define "zeppelin-cluster.site" -}}
+{{- $own := dict
+  "zeppelin.cluster.addr" (include "zeppelin-cluster.servers" (list . 3) | trim | replace "\n" ",")
+  "zeppelin.cluster.server" ""
+  "zeppelin.cluster.service.port" 7000
+  "zeppelin.cluster.bind" "0.0.0.0"
+  "zeppelin.cluster.members.file" "/etc/zeppelin-cluster/members"
+  "zeppelin.cluster.secret.file" "/etc/zeppelin-cluster-secret/secret"
+  "zeppelin.cluster.drain.file" "/tmp/zeppelin-cluster-drain"
+  "zeppelin.cluster.drain.wait.ms" (mul .Values.drainSeconds 1000)
+  "zeppelin.cluster.dir" "/data/server"
+  "zeppelin.cluster.notes.storage" "own"
+  "zeppelin.cluster.backup.dir" (ternary "/backup" "" .Values.backup.enabled)
+  "zeppelin.cluster.backup.interval.ms" (mul .Values.backup.intervalSeconds 1000)
+  "zeppelin.cluster.backup.kept" .Values.backup.kept
+  "zeppelin.notebook.dir" "/data/server/notebook"
+  "zeppelin.config.fs.dir" "/data/server/conf"
+  "zeppelin.server.addr" "0.0.0.0"
+  "zeppelin.server.port" 8080
+  "zeppelin.server.ssl.port" 8080
+  "zeppelin.server.rpc.portRange" "12320:12320"
+  "zeppelin.run.mode" (.Values.launcher.enabled | default false | ternary "k8s" "local")
+  "zeppelin.k8s.service.name" ""
+  "zeppelin.k8s.container.image" (.Values.launcher.image | default .Values.image)
+}}
+{{- if .Values.serviceMonitor.enabled }}
+{{- $_ := set $own "zeppelin.metric.enable.prometheus" true }}
+{{- end }}
+{{- range keys .Values.settings | sortAlpha }}
+{{- if hasKey $own . }}
+{{- fail (printf "The chart sets %s. Remove it from settings, and see values.yaml" .) }}
+{{- end }}
+{{- end -}}
+<?xml version="1.0" encoding="UTF-8"?>
+<configuration>
+{{- range $name, $value := merge $own .Values.settings }}
+  <property>
+    <name>{{ $name }}</name>
+    <value>{{ kindIs "string" $value | ternary $value (toJson $value) | html }}</value>
+  </property>
+{{- end }}
+</configuration>
+{{- end }}

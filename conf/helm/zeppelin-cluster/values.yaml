@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# docs/kubernetes.md describes the installation.
+
+# Required: the image that you have built with conf/docker/Dockerfile.
+image: ""
+imagePullPolicy: IfNotPresent
+# Names of Secrets.
+imagePullSecrets: []
+
+# Number of servers, at least 3. Change it with "helm upgrade", not with "kubectl scale".
+replicas: 3
+
+# Entries of zeppelin-site.xml, such as:
+#   zeppelin.server.allowed.origins: https://zeppelin.example.com
+settings: {}
+
+# Further environment variables, as in a container's definition, such as ZEPPELIN_MEM.
+env: []
+
+# Name of your own Secret with the key "secret": at least 20 random characters, with which the
+# servers authenticate each other. Empty: the chart creates one, and keeps it in upgrades.
+existingSecret: ""
+
+# Name of a Secret with the key "shiro.ini", which includes the lines of conf/shiro-cluster.ini.
+# Empty: there are no logins, and everybody who reaches a pod can run code in it.
+shiroSecret: ""
+
+# The Service for users.
+service:
+  type: ClusterIP
+  port: 8080
+  annotations: {}
+
+# Each server's volume for metadata and notes. Kubernetes refuses to change it in an upgrade.
+# It needs at least 2Gi, because a server keeps 1 GiB free.
+storage:
+  size: 10Gi
+  # Empty: the default class.
+  className: ""
+
+# Each server writes scheduled backups to a second volume. Kubernetes refuses an upgrade that adds,
+# changes or removes the volumes that the chart creates.
+backup:
+  enabled: true
+  intervalSeconds: 86400
+  kept: 2
+  size: 20Gi
+  className: ""
+  # Name of a claim with ReadWriteMany that all servers use instead.
+  existingClaim: ""
+
+# How long a pod that is to stop waits for running paragraphs.
+drainSeconds: 600
+
+# Zeppelin's Kubernetes launcher runs each interpreter process in a pod of its own. Without it,
+# they run in the pods of the servers.
+launcher:
+  enabled: false
+  # Empty: the image of the servers.
+  image: ""
+
+# For the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+
+# Without the launcher, the memory must also suffice for the interpreter processes.
+resources:
+  requests:
+    cpu: "1"
+    memory: 3Gi
+
+# Zeppelin's image has the user 1000, and its directories are writable for the group 0.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 0
+  fsGroup: 1000
+  # Otherwise the kubelet opens all private files to the group at each start.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+# Empty: the servers prefer different nodes.
+affinity: {}
+# Further volumes, such as for a key store.
+volumes: []
+volumeMounts: []

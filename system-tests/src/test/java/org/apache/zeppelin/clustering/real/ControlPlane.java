@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.apache.zeppelin.clustering.chaos.Shell;
+
+/**
+ * Runs etcd and the real API server and controllers of Kubernetes. They use fixed ports of the
+ * loopback address, and end with the namespaces of this JVM. JSON in texts has single quotes.
+ */
+final class ControlPlane {
+
+  private static final int PROXY_PORT = 8001;
+
+  private final Path dir;
+  private final String kubeconfig;
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  ControlPlane(Path dir) {
+    this.dir = dir;
+    this.kubeconfig = "--kubeconfig=" + dir.resolve("kubeconfig");
+  }
+
+  void start(ZeppelinClient waits) throws IOException, InterruptedException {
+    String token = UUID.randomUUID().toString();
+    Path tokens = Files.writeString(dir.resolve("tokens"), token + ",admin,1,system:masters\n");
+    Path key = dir.resolve("accounts.key");
+    Shell.run("openssl", "genrsa", "-out", key.toString(), "2048");
+    Files.writeString(
+        dir.resolve("kubeconfig"),
+        "{apiVersion: v1, kind: Config, current-context: test,"
+            + " contexts: [{name: test, context: {cluster: test, user: admin}}],"
+            + " clusters: [{name: test, cluster: {server: 'https://127.0.0.1:6443',"
+            + " certificate-authority: apiserver.crt}}],"
+            + (" users: [{name: admin, user: {token: '" + token + "'}}]}\n"));
+    // In memory, so that its fsyncs do not compete with those of the servers.
+    launch(2379, "etcd", "--data-dir=/run/etcd");
+    launch(
+        6443,
+        "kube-apiserver",
+        "--etcd-servers=http://127.0.0.1:2379",
+        "--bind-address=127.0.0.1",
+        "--advertise-address=" + Kubelet.NODE_ADDRESS,
+        "--endpoint-reconciler-type=none",
+        "--service-cluster-ip-range=10.78.0.0/24",
+        "--cert-dir=" + dir,
+        "--token-auth-file=" + tokens,
+        "--authorization-mode=RBAC",
+        "--service-account-issuer=test",
+        "--service-account-key-file=" + key,
+        "--service-account-signing-key-file=" + key);
+    launch(PROXY_PORT, "kubectl", kubeconfig, "proxy", "--port=" + PROXY_PORT);
+    waits.await("the API server", () -> call("GET", "/readyz", "").statusCode(), s -> s == 200);
+    launch(
+        10257,
+        "kube-controller-manager",
+        kubeconfig,
+        "--bind-address=127.0.0.1",
+        "--leader-elect=false",
+        "--controllers=statefulset,endpointslice,disruption,pvc-protection,garbagecollector");
+  }
+
+  private void launch(int port, String... command) throws IOException, InterruptedException {
+    LocalProgram.start(Files.createDirectory(dir.resolve(command[0])), port, command);
+  }
+
+  /** Returns the output. If the program fails, the exception contains it. */
+  String run(String program, String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("env", "HOME=" + dir, program, kubeconfig));
+    command.addAll(List.of(arguments));
+    return Shell.run(command.toArray(new String[0]));
+  }
+
+  /** Returns the response, also if it is an error. PATCH is a strategic merge. */
+  HttpResponse<String> call(String method, String path, String json)
+      throws IOException, InterruptedException {
+    String type = method.equals("PATCH") ? "strategic-merge-patch+json" : "json";
+    return http.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + PROXY_PORT + path))
+            .timeout(Duration.ofSeconds(30))
+            .header("Content-Type", "application/" + type)
+            .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** Like {@link #call}, but fails for an error. */
+  JsonObject send(String method, String path, String json)
+      throws IOException, InterruptedException {
+    HttpResponse<String> response = call(method, path, json);
+    if (response.statusCode() / 100 != 2) {
+      throw new IOException(method + " " + path + ": " + response.body());
+    }
+    return new Gson().fromJson(response.body(), JsonObject.class);
+  }
+
+  List<JsonObject> list(String path) throws IOException, InterruptedException {
+    return objects(send("GET", path, ""), "items");
+  }
+
+  /** The value at a path such as {@code metadata.name}; null if there is none. */
+  static JsonElement at(JsonObject object, String path) {
+    JsonElement found = object;
+    for (String name : path.split("\\.")) {
+      found = found == null || found.isJsonNull() ? null : found.getAsJsonObject().get(name);
+    }
+    return found == null || found.isJsonNull() ? null : found;
+  }
+
+  /** Empty if there is no such value. */
+  static String text(JsonObject object, String path) {
+    JsonElement found = at(object, path);
+    return found == null ? "" : found.getAsString();
+  }
+
+  /** Empty if there is no such list. */
+  static List<JsonObject> objects(JsonObject object, String path) {
+    List<JsonObject> objects = new ArrayList<>();
+    JsonElement found = at(object, path);
+    if (found != null) {
+      found.getAsJsonArray().forEach(each -> objects.add(each.getAsJsonObject()));
+    }
+    return objects;
+  }
+}

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.ControlPlane.at;
+import static org.apache.zeppelin.clustering.real.ControlPlane.objects;
+import static org.apache.zeppelin.clustering.real.ControlPlane.text;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.chaos.Shell;
+
+/**
+ * Runs a pod as a real server in namespaces of its own, with the user, environment, mounts, probes
+ * and preStop hook of the pod's object. Reports its status to the API server.
+ */
+final class PlayedPod {
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  final String name;
+  final String address;
+
+  private final ControlPlane api;
+  private final Path dir;
+  private final JsonObject pod;
+  private final JsonObject container;
+  private final Map<String, Path> volumes;
+  private final String network;
+  private final Path log;
+  private final long logStart;
+  private final CountDownLatch deleted = new CountDownLatch(1);
+  private volatile long graceSeconds;
+  private volatile Process process;
+  private volatile boolean killed;
+
+  /**
+   * @param volumes directories by the name of their volume
+   */
+  PlayedPod(ControlPlane api, Path dir, JsonObject pod, String address, Map<String, Path> volumes)
+      throws IOException {
+    this.api = api;
+    this.dir = dir;
+    this.pod = pod;
+    this.address = address;
+    this.volumes = volumes;
+    name = text(pod, "metadata.name");
+    container = objects(pod, "spec.containers").get(0);
+    network = "pod" + address.substring(address.lastIndexOf('.') + 1);
+    // Where LogExcerpts and OpenClusters expect it.
+    int server = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) + 1;
+    log = Files.createDirectories(dir.resolve("n" + server + "/logs")).resolve("zeppelin.log");
+    logStart = Files.exists(log) ? Files.size(log) : 0;
+    if (!text(pod, "spec.enableServiceLinks").equals("false") || container.has("command")) {
+      throw new IOException("Variables of Services and other commands are not played");
+    }
+  }
+
+  /** The output of all containers of this pod. */
+  String log() throws IOException {
+    byte[] all = Files.readAllBytes(log);
+    return new String(all, (int) logStart, all.length - (int) logStart, StandardCharsets.UTF_8);
+  }
+
+  /** The port of the container with this name. */
+  int port(String port) {
+    return objects(container, "ports").stream()
+        .filter(each -> text(each, "name").equals(port))
+        .map(each -> each.get("containerPort").getAsInt())
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Begins the graceful end. */
+  void delete(long grace) {
+    graceSeconds = grace;
+    deleted.countDown();
+  }
+
+  /** Ends the pod at once, as the loss of its node does. */
+  void kill() {
+    killed = true;
+    deleted.countDown();
+    if (process != null) {
+      process.children().forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  /** Returns when the pod has ended. Restarts a container that ends by itself. */
+  void run(Consumer<Object> faults) {
+    try {
+      Shell.run("ip", "netns", "add", network);
+      Shell.run(
+          "ip", "link", "add", network, "type", "veth", "peer", "name", "eth0", "netns", network);
+      Shell.run("ip", "link", "set", network, "master", "hub", "up");
+      Shell.run("ip", "-n", network, "addr", "add", address + "/24", "dev", "eth0");
+      Shell.run("ip", "-n", network, "link", "set", "eth0", "up");
+      Shell.run("ip", "-n", network, "link", "set", "lo", "up");
+      do {
+        report(false);
+        process = start(containerCommand());
+        watch();
+      } while (!deleted.await(1, TimeUnit.SECONDS));
+      if (!killed) {
+        terminate();
+      }
+      Shell.run("ip", "link", "delete", network);
+      api.call(
+          "DELETE",
+          Kubelet.CORE + "/pods/" + name,
+          "{'gracePeriodSeconds':0,'preconditions':{'uid':'" + text(pod, "metadata.uid") + "'}}");
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      faults.accept(name + ": " + e);
+    }
+  }
+
+  private List<String> containerCommand() throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of("nsenter", "--net=/run/netns/" + network, "unshare", "--mount", "--uts"));
+    command.addAll(List.of("--pid", "--fork", "bash", KubernetesIT.script("container.sh")));
+    command.add(Files.createDirectories(dir.resolve("root")).toString());
+    command.addAll(List.of(dir + "/image", dir + "/dns", name));
+    command.add(security("runAsUser") + ":" + security("runAsGroup"));
+    command.add(security("fsGroup"));
+    for (JsonObject mount : objects(container, "volumeMounts")) {
+      command.add(volumes.get(text(mount, "name")).resolve(text(mount, "subPath")).toString());
+      command.add(text(mount, "mountPath"));
+    }
+    return command;
+  }
+
+  private String security(String field) {
+    return text(pod, "spec.securityContext." + field);
+  }
+
+  private Process start(List<String> command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    builder.environment().clear();
+    builder.environment().putAll(environment());
+    return builder.start();
+  }
+
+  /** That of the image, and that of the container. */
+  Map<String, String> environment() {
+    Map<String, String> own = new LinkedHashMap<>();
+    Map<String, String> fields = Map.of("metadata.name", name, "status.podIP", address);
+    for (JsonObject variable : objects(container, "env")) {
+      String field = text(variable, "valueFrom.fieldRef.fieldPath");
+      String value = field.isEmpty() ? text(variable, "value") : fields.get(field);
+      for (Map.Entry<String, String> earlier : own.entrySet()) {
+        value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
+      }
+      own.put(text(variable, "name"), value);
+    }
+    own.putIfAbsent("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
+    own.putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+    own.putIfAbsent("LANG", "C.UTF-8");
+    own.putIfAbsent("ZEPPELIN_HOME", "/opt/zeppelin");
+    own.putIfAbsent("ZEPPELIN_WAR", "/opt/zeppelin/war");
+    own.putIfAbsent("ZEPPELIN_ANGULAR_WAR", "/opt/zeppelin/war");
+    return own;
+  }
+
+  /** Probes the container until it ends, or the pod is deleted. */
+  private void watch() throws IOException, InterruptedException {
+    Probe startup = new Probe("startupProbe");
+    Probe readiness = new Probe("readinessProbe");
+    Probe liveness = new Probe("livenessProbe");
+    boolean ready = false;
+    while (!deleted.await(200, TimeUnit.MILLISECONDS) && process.isAlive()) {
+      if (!startup.passed) {
+        startup.runIfDue();
+      }
+      if (startup.passed) {
+        readiness.runIfDue();
+        liveness.runIfDue();
+      }
+      if (startup.failed() || liveness.failed()) {
+        throw new IOException("A kubelet would restart the container, because a probe fails");
+      }
+      if (ready != (readiness.passed && !readiness.failed())) {
+        ready = !ready;
+        report(ready);
+      }
+    }
+  }
+
+  private void terminate() throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(graceSeconds);
+    for (ProcessHandle first : process.children().toArray(ProcessHandle[]::new)) {
+      List<String> command = new ArrayList<>(List.of("nsenter", "--target=" + first.pid()));
+      command.addAll(List.of("--mount", "--net", "--uts", "--pid", "--root", "--wd"));
+      command.add("--setuid=" + security("runAsUser"));
+      command.add("--setgid=" + security("runAsGroup"));
+      at(container, "lifecycle.preStop.exec.command")
+          .getAsJsonArray()
+          .forEach(word -> command.add(word.getAsString()));
+      start(command).waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      first.destroy();
+    }
+    if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      throw new IOException("The container did not end within its grace period");
+    }
+  }
+
+  /** Has no effect if the object is gone. */
+  private void report(boolean ready) throws IOException, InterruptedException {
+    api.call(
+        "PATCH",
+        Kubelet.CORE + "/pods/" + name + "/status",
+        String.format(
+            "{'metadata':{'uid':'%s'},'status':{'phase':'Running','podIP':'%s',"
+                + "'podIPs':[{'ip':'%2$s'}],'conditions':[{'type':'Ready','status':'%s'}]}}",
+            text(pod, "metadata.uid"), address, ready ? "True" : "False"));
+  }
+
+  /** An HTTP probe with its period, timeout and threshold. */
+  private final class Probe {
+    private final JsonObject spec;
+    private long dueNanos = System.nanoTime();
+    private int failures;
+
+    /** Whether it has ever succeeded. */
+    private boolean passed;
+
+    private Probe(String kind) {
+      spec = container.getAsJsonObject(kind);
+    }
+
+    private void runIfDue() throws InterruptedException {
+      if (System.nanoTime() - dueNanos >= 0) {
+        dueNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(number("periodSeconds"));
+        failures = succeeds() ? 0 : failures + 1;
+        passed |= failures == 0;
+      }
+    }
+
+    private boolean succeeds() throws InterruptedException {
+      String host = address + ":" + port(text(spec, "httpGet.port"));
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create("http://" + host + text(spec, "httpGet.path")))
+              .timeout(Duration.ofSeconds(number("timeoutSeconds")))
+              .build();
+      try {
+        return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+      } catch (IOException e) {
+        return false;
+      }
+    }
+
+    private boolean failed() {
+      return failures >= number("failureThreshold");
+    }
+
+    private int number(String field) {
+      return spec.get(field).getAsInt();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Creates what conf/docker/Dockerfile would have in /opt/zeppelin.
+# usage: image.sh IMAGE ZEPPELIN_HOME MODULE REPOSITORY
+
+set -euo pipefail
+
+image=$1 zeppelin=$2 module=$3 repository=$4
+assembled=$repository/dev/home/target/zeppelin
+
+cp -rL -- "$zeppelin" "$image"
+cd "$image"
+mkdir -p logs run webapps
+cp -r -- "$assembled/interpreter/sample" interpreter/
+cp -r -- "$assembled/war" .
+# Zeppelin's image also logs to standard output.
+sed '/file.File=/d; s/FileAppender/ConsoleAppender/' "$assembled/conf/log4j.properties" \
+  >conf/log4j.properties
+
+if [[ -f bin/zeppelin.sh ]]; then
+  "$repository/dev/install.sh" --no-verify --jar "$module" "$image"
+else
+  # The Zeppelin from the Maven repository has no scripts.
+  cp -- "$module" lib/module.jar
+  cat >bin/zeppelin.sh <<'SCRIPT'
+#!/bin/sh
+export ZEPPELIN_IDENT_STRING=zeppelin
+exec "$JAVA_HOME/bin/java" $JAVA_OPTS $ZEPPELIN_JAVA_OPTS $ZEPPELIN_MEM -javaagent:lib/module.jar \
+  -Dlog4j.configuration=file:conf/log4j.properties -cp 'conf:lib/*' \
+  org.apache.zeppelin.server.ZeppelinServer
+SCRIPT
+fi
+chmod -R a+rX .
+chmod -R 775 bin logs run conf
