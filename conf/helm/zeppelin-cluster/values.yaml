@@ -8,12 +8,15 @@ imagePullPolicy: IfNotPresent
 # Names of Secrets.
 imagePullSecrets: []
 
-# Number of servers, at least 3. Change it with "helm upgrade", not with "kubectl scale".
+# Number of servers, at least 3. Only "helm upgrade" changes the members, not "kubectl scale".
 replicas: 3
 
 # Entries of zeppelin-site.xml, such as:
 #   zeppelin.server.allowed.origins: https://zeppelin.example.com
 settings: {}
+
+# Required with zeppelin.ssl: a name in Zeppelin's certificate, which the probes send as their host.
+httpsHost: ""
 
 # Further environment variables, as in a container's definition, such as ZEPPELIN_MEM.
 env: []

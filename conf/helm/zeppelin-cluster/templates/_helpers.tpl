@@ -38,6 +38,11 @@ httpGet:
   path: {{ printf "%s/health/%s" (include "zeppelin-cluster.path" (first .)) (last .) | quote }}
   port: web
   scheme: {{ include "zeppelin-cluster.scheme" (first .) | upper }}
+  {{- if eq (include "zeppelin-cluster.scheme" (first .)) "https" }}
+  httpHeaders:
+    - name: Host
+      value: {{ required "With zeppelin.ssl, set httpsHost to a name in Zeppelin's certificate" (first .).Values.httpsHost | quote }}
+  {{- end }}
 timeoutSeconds: 5
 {{- end }}
 
@@ -88,6 +93,9 @@ Zeppelin's own files are inside the directory of the cluster: a removed server l
 {{- $_ := set $own "zeppelin.metric.enable.prometheus" true }}
 {{- end }}
 {{- range keys .Values.settings | sortAlpha }}
+{{- if hasPrefix "zeppelin.cluster.tls." . }}
+{{- fail (printf "The servers of the chart use a secret, not certificates. Remove %s from settings" .) }}
+{{- end }}
 {{- if hasKey $own . }}
 {{- fail (printf "The chart sets %s. Remove it from settings, and see values.yaml" .) }}
 {{- end }}

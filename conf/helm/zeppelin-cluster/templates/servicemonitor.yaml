@@ -1,5 +1,8 @@
 {{- /* SPDX-License-Identifier: Apache-2.0 */}}
 {{- if .Values.serviceMonitor.enabled }}
+{{- if eq (include "zeppelin-cluster.scheme" .) "https" }}
+{{- fail "serviceMonitor cannot be used with zeppelin.ssl: Prometheus calls addresses that no certificate names" }}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -18,6 +21,5 @@ spec:
   endpoints:
     - port: web
       path: {{ include "zeppelin-cluster.path" . | printf "%s/metrics" | quote }}
-      scheme: {{ include "zeppelin-cluster.scheme" . }}
       interval: {{ .Values.serviceMonitor.interval }}
 {{- end }}

@@ -78,7 +78,7 @@ spec:
             - {name: raft, containerPort: 6000}
             - {name: service, containerPort: 7000}
             - {name: rpc, containerPort: 12320}
-          # A new server opens its web port only as a member. A restart does no harm while it waits.
+          # A new server opens its web port only as a member. It is restarted after 11 minutes.
           startupProbe:
             {{- include "zeppelin-cluster.probe" (list . "liveness") | nindent 12 }}
             periodSeconds: 2

@@ -73,7 +73,7 @@ public class KubernetesIT {
     String objects =
         render(
             "settings.zeppelin\\.server\\.context\\.path=/z/,settings.zeppelin\\.ssl=true,"
-                + "settings.text=<a>&");
+                + "httpsHost=z.example.com,settings.text=<a>&");
     assertTrue(objects, objects.contains("path: \"/z/health/readiness\""));
     assertFalse(objects, objects.contains("scheme: HTTP\n"));
     assertTrue(objects, objects.contains("<value>&lt;a&gt;&amp;</value>"));
