@@ -85,6 +85,7 @@ public final class ClusterSettings {
   private final int runsKept;
   private final int runParameterBytes;
   private final long drainWaitMillis;
+  private final Optional<Path> drainFile;
   private final long valuesTimeoutMillis;
   private final ZeppelinConfiguration zeppelin;
   private final Set<String> names;
@@ -151,6 +152,10 @@ public final class ClusterSettings {
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
+    this.drainFile =
+        Optional.of(reader.text("zeppelin.cluster.drain.file", ""))
+            .filter(file -> !file.isEmpty())
+            .map(Path.of(home)::resolve);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
     this.names = reader.names();
   }
@@ -365,6 +370,11 @@ public final class ClusterSettings {
   /** How long a drained server waits for notes and processes that are in use. */
   public long drainWaitMillis() {
     return drainWaitMillis;
+  }
+
+  /** The file with which a script drains this server; empty if there is none. */
+  public Optional<Path> drainFile() {
+    return drainFile;
   }
 
   /** How long {@code z.get} waits for the other interpreter processes of the cluster. */
