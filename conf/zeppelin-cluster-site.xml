@@ -458,6 +458,12 @@
       Connect that are not complete. A login needs up to three such writes. Above the limit, new
       logins get status 429; users who are logged in are not affected.</description>
   </property>
+  <property>
+    <name>zeppelin.cluster.login.begun.max</name>
+    <value>1000</value>
+    <description>Maximum number of logins with OpenID Connect that are not complete, in the whole
+      cluster. A further one ends the oldest, whose user must log in again.</description>
+  </property>
 
   <!-- Limits -->
 

@@ -117,9 +117,9 @@ final class LoginEntries {
         .collect(Collectors.toList());
   }
 
-  /** Returns the index up to which this server has applied the log. */
-  long knownIndex() {
-    return metadata.local().index();
+  /** Returns the state as far as this server has applied the log. */
+  MetadataView knownState() {
+    return metadata.local();
   }
 
   /** Returns the latest committed entries. */

@@ -12,6 +12,7 @@ public final class LoginSettings {
   private final int maxPerUser;
   private final int maxBytes;
   private final int begunWritesPerMinute;
+  private final int maxBegun;
 
   /**
    * @param staleMaxMillis how long a server may accept a login that ended on another server
@@ -22,6 +23,7 @@ public final class LoginSettings {
    * @param maxPerUser maximum number of logins per user
    * @param maxBytes maximum size of the sealed attributes of a session
    * @param begunWritesPerMinute how often this server may write a login that is not complete
+   * @param maxBegun maximum number of such logins in the cluster
    */
   public LoginSettings(
       long staleMaxMillis,
@@ -31,7 +33,8 @@ public final class LoginSettings {
       long rolesMaxAgeMillis,
       int maxPerUser,
       int maxBytes,
-      int begunWritesPerMinute) {
+      int begunWritesPerMinute,
+      int maxBegun) {
     this.staleMaxMillis = staleMaxMillis;
     this.touchIntervalMillis = touchIntervalMillis;
     this.clockDifferenceMillis = clockDifferenceMillis;
@@ -40,6 +43,7 @@ public final class LoginSettings {
     this.maxPerUser = maxPerUser;
     this.maxBytes = maxBytes;
     this.begunWritesPerMinute = begunWritesPerMinute;
+    this.maxBegun = maxBegun;
   }
 
   long staleMaxMillis() {
@@ -72,5 +76,9 @@ public final class LoginSettings {
 
   int begunWritesPerMinute() {
     return begunWritesPerMinute;
+  }
+
+  int maxBegun() {
+    return maxBegun;
   }
 }

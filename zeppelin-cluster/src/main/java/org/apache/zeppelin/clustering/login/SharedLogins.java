@@ -41,6 +41,7 @@ public final class SharedLogins {
    * @param readsStatus true if the request of the calling thread only reads the state of the
    *     cluster. Such a request is accepted without a majority if this server has accepted the
    *     login before.
+   * @param isCallback true if the request of the calling thread is the callback of a provider
    */
   public SharedLogins(
       Metadata metadata,
@@ -50,13 +51,15 @@ public final class SharedLogins {
       Function<LoginPrincipal, Account> accounts,
       LongSupplier nanoTicker,
       LongSupplier wallClockMillis,
-      BooleanSupplier readsStatus) {
+      BooleanSupplier readsStatus,
+      BooleanSupplier isCallback) {
     this.wallClockMillis = wallClockMillis;
     LoginEntries entries = new LoginEntries(metadata, retryingWriter, settings, nanoTicker);
     this.users = new UserLogins(entries, settings, naming, accounts);
     this.former = new FormerLogins(entries, users);
     this.sessions =
-        new SharedSessions(entries, users, settings, wallClockMillis, nanoTicker, readsStatus);
+        new SharedSessions(
+            entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
     this.tickets =
         new Tickets(entries, users, settings, wallClockMillis, () -> UUID.randomUUID().toString());
   }

@@ -49,12 +49,14 @@ final class SharedSessions extends AbstractSessionDAO {
   private final LocalParts parts = new LocalParts();
   private final OutageLogins accepted;
   private final SealedSessions sealed;
+  private final BooleanSupplier isCallback;
 
   /**
    * @param wallClockMillis the clock that Shiro uses for sessions
    * @param nanoTicker monotonic clock in nanoseconds
    * @param readsStatus true if the request of the calling thread only reads the state of the
    *     cluster
+   * @param isCallback true if the request of the calling thread is the callback of a provider
    */
   SharedSessions(
       LoginEntries entries,
@@ -62,13 +64,15 @@ final class SharedSessions extends AbstractSessionDAO {
       LoginSettings settings,
       LongSupplier wallClockMillis,
       LongSupplier nanoTicker,
-      BooleanSupplier readsStatus) {
+      BooleanSupplier readsStatus,
+      BooleanSupplier isCallback) {
     this.entries = entries;
     this.logins = logins;
     this.former = new FormerLogins(entries, logins);
     this.accepted = new OutageLogins(logins, parts, readsStatus, nanoTicker);
     this.own = new OwnSessions(entries, logins, settings, wallClockMillis);
     this.sealed = new SealedSessions(settings, nanoTicker);
+    this.isCallback = isCallback;
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
   }
@@ -108,10 +112,19 @@ final class SharedSessions extends AbstractSessionDAO {
   }
 
   private Optional<Entry> read(String id) {
-    // Another server may have continued or completed a begun login a moment ago.
     return former
         .read(id, accepted::read)
-        .flatMap(entry -> isBegun(entry) ? entries.latest(entry.getKey()) : Optional.of(entry));
+        .flatMap(entry -> needsLatest(entry) ? entries.latest(entry.getKey()) : Optional.of(entry));
+  }
+
+  /**
+   * A moment ago, another server may have continued or completed a begun login, or sent a user
+   * whose token has expired to the provider again.
+   */
+  private boolean needsLatest(Entry entry) {
+    return isBegun(entry)
+        || (SessionForm.sealed(entry.getValue().getLogin()).isPresent()
+            && isCallback.getAsBoolean());
   }
 
   private static boolean isBegun(Entry entry) {
@@ -183,10 +196,8 @@ final class SharedSessions extends AbstractSessionDAO {
       rest.putAll(SessionForm.rest(session));
       return Optional.of(SessionForm.entry(session));
     }
-    // A server of format 1 would take the entry for a session with a user.
-    return (SessionForm.isLogin(session) || SessionForm.isBegun(session))
-            && !entries.hasFirstFormat()
-        ? sealed.entry(session, rest)
+    return SessionForm.isLogin(session) || SessionForm.isBegun(session)
+        ? sealed.entry(session, entries.hasFirstFormat(), rest)
         : Optional.empty();
   }
 

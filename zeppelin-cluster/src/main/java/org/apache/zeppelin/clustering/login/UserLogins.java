@@ -11,10 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -44,10 +48,22 @@ final class UserLogins {
   private final UnaryOperator<String> naming;
   private final Function<LoginPrincipal, Account> accounts;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean begunReported = new AtomicBoolean();
   private volatile long configuredAt;
+  private volatile KeptRoles keptRoles = new KeptRoles(-1, Map.of(), Map.of());
 
-  /** A log index, and the roles of each user at this index. */
-  private volatile Map.Entry<Long, Map<String, Set<String>>> keptRoles = Map.entry(-1L, Map.of());
+  /** The versions of the logins and the roles of each user at a log index. */
+  private static final class KeptRoles {
+    private final long index;
+    private final Map<String, Long> versions;
+    private final Map<String, Set<String>> byUser;
+
+    private KeptRoles(long index, Map<String, Long> versions, Map<String, Set<String>> byUser) {
+      this.index = index;
+      this.versions = versions;
+      this.byUser = byUser;
+    }
+  }
 
   /**
    * @param naming converts a principal's name to Zeppelin's name of the user
@@ -173,21 +189,21 @@ final class UserLogins {
     if (!entries.compareAndSet(key, 0, EntryValue.login(login))) {
       throw new MetadataException("The new login has the id of an existing one. Log in again");
     }
-    made(key, userOf(login));
+    if (SessionForm.isBegun(login)) {
+      begun(key, userOf(login));
+    } else {
+      made(key, userOf(login));
+    }
   }
 
   /** Called after a login. If the user has too many logins, the least used others end. */
   void made(String key, String user) {
-    List<Entry> others =
-        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-            .filter(entry -> !entry.getKey().equals(key) && user.equals(userOf(login(entry))))
-            .sorted(LEAST_USED)
-            .collect(Collectors.toList());
-    int surplus = others.size() + 1 - settings.maxPerUser();
-    if (surplus <= 0) {
-      return;
-    }
-    if (reported.add(user)) {
+    List<Entry> surplus =
+        surplus(
+            key,
+            login -> !SessionForm.isBegun(login) && user.equals(userOf(login)),
+            settings.maxPerUser());
+    if (!surplus.isEmpty() && reported.add(user)) {
       LOGGER.warn(
           "Login limit of a user reached (zeppelin.cluster.login.max.per.user), each further login"
               + " ends the least used one. Scripts should log out, or use one login for all calls"
@@ -195,8 +211,37 @@ final class UserLogins {
           user,
           settings.maxPerUser());
     }
+    endSurplus(surplus, user);
+  }
+
+  /** Begun logins have no user yet, so they have one limit together. */
+  private void begun(String key, String user) {
+    List<Entry> surplus = surplus(key, SessionForm::isBegun, settings.maxBegun());
+    if (!surplus.isEmpty() && !begunReported.getAndSet(true)) {
+      LOGGER.warn(
+          "Limit of begun logins reached (zeppelin.cluster.login.begun.max), each further one ends"
+              + " the oldest. Limit the requests of each address in the load balancer max={}",
+          settings.maxBegun());
+    }
+    endSurplus(surplus, user);
+  }
+
+  /** Returns the logins that must end so that at most {@code max} count, with the new one. */
+  private List<Entry> surplus(String newKey, Predicate<LoginEntry> counts, int max) {
+    List<Entry> others =
+        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
+            .filter(entry -> !entry.getKey().equals(newKey) && counts.test(login(entry)))
+            .sorted(LEAST_USED)
+            .collect(Collectors.toList());
+    return others.subList(0, Math.max(0, others.size() + 1 - max));
+  }
+
+  private void endSurplus(List<Entry> surplus, String user) {
+    if (surplus.isEmpty()) {
+      return;
+    }
     try {
-      entries.removeAll(others.subList(0, surplus));
+      entries.removeAll(surplus);
     } catch (MetadataException e) {
       LOGGER.info("Surplus logins end as soon as there is a majority user={}", user, e);
     }
@@ -204,24 +249,32 @@ final class UserLogins {
 
   /**
    * Roles that are stored with the user's logins because no realm can look them up by name, as far
-   * as this server has applied the log. Fast enough for each message.
+   * as this server has applied the log. Fast enough for each message: the logins are copied only
+   * after one of them has changed. A watch would tell this too late for a user who has just logged
+   * in.
    */
   Set<String> keptRoles(String user) {
-    long index = entries.knownIndex();
-    Map.Entry<Long, Map<String, Set<String>>> known = keptRoles;
-    if (known.getKey() != index) {
-      Map<String, Set<String>> byUser = new HashMap<>();
-      for (Entry entry : entries.knownUnder(Keys.LOGIN_PREFIX)) {
-        if (login(entry).isSetRoles()) {
-          byUser
-              .computeIfAbsent(userOf(login(entry)), name -> new HashSet<>())
-              .addAll(login(entry).getRoles());
-        }
-      }
-      known = Map.entry(index, byUser);
+    MetadataView view = entries.knownState();
+    KeptRoles known = keptRoles;
+    if (known.index != view.index()) {
+      Map<String, Long> versions = view.versions(Keys.LOGIN_PREFIX);
+      Map<String, Set<String>> byUser =
+          versions.equals(known.versions) ? known.byUser : rolesByUser(view);
+      known = new KeptRoles(view.index(), versions, byUser);
       keptRoles = known;
     }
-    return Set.copyOf(known.getValue().getOrDefault(user, Set.of()));
+    return Set.copyOf(known.byUser.getOrDefault(user, Set.of()));
+  }
+
+  private Map<String, Set<String>> rolesByUser(MetadataView view) {
+    Map<String, Set<String>> byUser = new HashMap<>();
+    for (Entry entry : view.list(Keys.LOGIN_PREFIX)) {
+      LoginEntry login = login(FirstFormat.restored(entry));
+      if (login.isSetRoles()) {
+        byUser.computeIfAbsent(userOf(login), name -> new HashSet<>()).addAll(login.getRoles());
+      }
+    }
+    return byUser;
   }
 
   /**

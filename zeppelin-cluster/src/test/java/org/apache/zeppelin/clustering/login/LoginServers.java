@@ -35,6 +35,7 @@ abstract class LoginServers {
   static final int MAX_LOGINS = 40;
   static final int MAX_BYTES = 8_192;
   static final int MAX_WRITES = 20;
+  static final int MAX_BEGUN = 50;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -54,6 +55,12 @@ abstract class LoginServers {
   /** True while the requests of the test only read the state of the cluster. */
   volatile boolean readsStatus;
 
+  /** The query of the requests of the test. */
+  volatile String query;
+
+  /** How often the servers have looked up the name of a user. */
+  final AtomicLong namings = new AtomicLong();
+
   @Before
   public void up() throws Exception {
     nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
@@ -68,7 +75,15 @@ abstract class LoginServers {
   void add(Metadata metadata, long staleMillis) {
     LoginSettings settings =
         new LoginSettings(
-            staleMillis, TOUCH_MILLIS, CLOCKS_MILLIS, 4_000, 0, MAX_LOGINS, MAX_BYTES, MAX_WRITES);
+            staleMillis,
+            TOUCH_MILLIS,
+            CLOCKS_MILLIS,
+            4_000,
+            0,
+            MAX_LOGINS,
+            MAX_BYTES,
+            MAX_WRITES,
+            MAX_BEGUN);
     Set<String> gone = ConcurrentHashMap.newKeySet();
     removed.add(gone);
     logins.add(
@@ -76,11 +91,15 @@ abstract class LoginServers {
             metadata,
             (key, commands) -> metadata.commit(commands),
             settings,
-            name -> name,
+            name -> {
+              namings.incrementAndGet();
+              return name;
+            },
             principal -> account(gone, principal.getName()),
             () -> System.nanoTime() + skippedNanos.get(),
             wallClock::get,
-            () -> readsStatus));
+            () -> readsStatus,
+            () -> CallbackRequest.matches(query)));
   }
 
   private Account account(Set<String> missing, String name) {

@@ -11,11 +11,16 @@ import static org.junit.Assert.assertTrue;
 import java.io.Serializable;
 import java.net.URI;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Before;
 import org.junit.Test;
@@ -105,6 +110,54 @@ public class SealedSessionsTest extends LoginServers {
   }
 
   @Test
+  public void theCallbackOfALoginIsNeverReadFromAnOlderState() {
+    add(log.server(true), TimeUnit.HOURS.toMillis(1));
+    Serializable id = complete(0, begin(0), OBJECT);
+    assertTrue(knows(3, id));
+    set(0, id, STATE, "second visit");
+    query = "estate=1";
+    assertEquals("other requests do not wait", OBJECT, read(3, id).getAttribute(STATE));
+    query = "client_name=OidcClient&state=1&code=2";
+    assertEquals("second visit", read(3, id).getAttribute(STATE));
+  }
+
+  @Test
+  public void begunLoginsDoNotCountAsThoseOfAUser() {
+    for (int visitor = 0; visitor < MAX_BEGUN; visitor++) {
+      begin(visitor % 3);
+    }
+    login(0, "anonymous");
+    assertEquals(MAX_BEGUN + 1, entries("login/").size());
+  }
+
+  @Test
+  public void theFirstFormatIsReportedAsTheCause() {
+    SealedSessions sealed =
+        new SealedSessions(new LoginSettings(0, 0, 0, 0, 0, 1, MAX_BYTES, 1, 1), () -> 0);
+    SimpleSession session = read(0, begin(0));
+    assertEquals(Optional.empty(), sealed.entry(session, true, new HashMap<>()));
+    assertEquals(Set.of(FirstFormat.OBSTACLE), sealed.reported());
+  }
+
+  @Test
+  public void rolesAreCollectedAgainOnlyAfterALoginHasChanged() {
+    add(log.server(false), 0);
+    SharedLogins server = logins.get(3);
+    Serializable id = login(3, 4711);
+    assertEquals(Set.of(), server.keptRoles("4711"));
+    server.obtainTicket("4711", List.of("staff"), Optional.of(read(3, id)));
+    assertEquals(Set.of("staff"), server.keptRoles("4711"));
+
+    long before = namings.get();
+    log.commit(List.of(EntryCommands.remove("ticket/bob")));
+    assertEquals(Set.of("staff"), server.keptRoles("4711"));
+    assertEquals(before, namings.get());
+
+    logins.get(0).end("4711");
+    assertEquals(Set.of(), server.keptRoles("4711"));
+  }
+
+  @Test
   public void aRequestWritesNothingButItsTimeNowAndThen() {
     Serializable id = complete(0, begin(0), OBJECT);
     Entry before = entries("login/").get(0);
@@ -135,7 +188,7 @@ public class SealedSessionsTest extends LoginServers {
           429, assertThrows(LoginUnavailableException.class, () -> begin(asked)).getCode());
       set(server, ann, "colour", "of server " + server);
     }
-    assertEquals(MAX_LOGINS + 1, entries("login/").size());
+    assertEquals(MAX_BEGUN + 1, entries("login/").size());
     assertTrue("a callback is not refused", knows(1, complete(0, last, OBJECT)));
     skippedNanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
     assertEquals(OBJECT, read(1, begin(0)).getAttribute(STATE));

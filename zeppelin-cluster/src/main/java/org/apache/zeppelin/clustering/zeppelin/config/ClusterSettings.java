@@ -139,7 +139,8 @@ public final class ClusterSettings {
             reader.number("zeppelin.cluster.login.roles.max.age.ms", 10_000, 0),
             reader.whole("zeppelin.cluster.login.max.per.user", 1_000, 1),
             reader.whole("zeppelin.cluster.login.max.bytes", 65_536, 1_024),
-            reader.whole("zeppelin.cluster.login.begun.writes.per.minute", 1_200, 10));
+            reader.whole("zeppelin.cluster.login.begun.writes.per.minute", 1_200, 10),
+            reader.whole("zeppelin.cluster.login.begun.max", 1_000, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);

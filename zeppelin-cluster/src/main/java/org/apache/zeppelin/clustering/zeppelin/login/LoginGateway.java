@@ -17,6 +17,7 @@ import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.CallbackRequest;
 import org.apache.zeppelin.clustering.login.ExpiringCache;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
 import org.apache.zeppelin.clustering.login.SharedLogins;
@@ -99,7 +100,8 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             accounts,
             elapsed,
             System::currentTimeMillis,
-            StatusRequest::isPresent);
+            StatusRequest::isPresent,
+            CallbackRequest::isPresent);
     this.currentRoles =
         new ExpiringCache<>(
             "cluster-roles",
