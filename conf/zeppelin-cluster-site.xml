@@ -324,6 +324,47 @@
       oldest one.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.runs.webhook.url.file</name>
+    <value></value>
+    <description>File with the URL to which ended runs of notes are posted as JSON, relative to
+      Zeppelin's home. The URL can hold a secret. Set it on all servers; they read it at their
+      start. Empty: no webhook.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.outcomes</name>
+    <value>failed,missed</value>
+    <description>The webhook reports runs with these outcomes: succeeded, failed, cancelled,
+      skipped, missed.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.triggers</name>
+    <value>schedule,rest,cluster</value>
+    <description>The webhook reports runs that were started in these ways: schedule, rest, browser,
+      paragraph (z.runNote), cluster (/api/cluster/runs, the page and the command).</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.timeout.ms</name>
+    <value>10000</value>
+    <description>How long the webhook waits for an answer, in milliseconds.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.retry.ms</name>
+    <value>5000</value>
+    <description>Pause before the second attempt to deliver a run, in milliseconds. Each further
+      pause is twice as long.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.attempts.max</name>
+    <value>6</value>
+    <description>Maximum number of attempts to deliver a run.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.queue.max</name>
+    <value>2000</value>
+    <description>Maximum number of undelivered runs in the memory of a server. Further runs are not
+      reported.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.mirror.url</name>
     <value></value>
     <description>Git remote to which one server pushes all notes and revisions. Its readers see

@@ -159,3 +159,34 @@ tests:
             exp_annotations:
               summary: The Zeppelin cluster has no recent backup
               description: The page "Cluster" has the reason.
+
+  - name: a failure in a browser, a missed run before a success, and a failure that no server counted
+    interval: 1m
+    input_series:
+      - series: zeppelin_cluster_runs_total{job="zeppelin", instance="a", trigger="browser", outcome="failed"}
+        values: 0+1x120
+      - series: zeppelin_cluster_runs_total{job="zeppelin", instance="a", trigger="schedule", outcome="missed"}
+        values: 0x10 1x110
+      - series: zeppelin_cluster_failing_schedules{job="zeppelin", instance="a", outcome="failed"}
+        values: 0x40 1x60 0x20
+      - series: zeppelin_cluster_failing_schedules{job="zeppelin", instance="b", outcome="failed"}
+        values: 0x40 1x60 0x20
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ZeppelinScheduledRunsFail
+      - eval_time: 15m
+        alertname: ZeppelinScheduledRunsFail
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin, outcome: missed}
+            exp_annotations:
+              summary: Scheduled runs of notes have the outcome missed
+              description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+      - eval_time: 100m
+        alertname: ZeppelinScheduledRunsFail
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin, outcome: failed}
+            exp_annotations:
+              summary: Scheduled runs of notes have the outcome failed
+              description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+      - eval_time: 110m
+        alertname: ZeppelinScheduledRunsFail

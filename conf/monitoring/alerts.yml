@@ -51,6 +51,19 @@ groups:
           summary: '{{ $value }} starts of interpreter processes wait for a server with capacity'
           description: Stop interpreters that nobody uses, or add a server.
 
+      # The gauge lasts until the note succeeds. The counter finds runs that a success soon followed.
+      - alert: ZeppelinScheduledRunsFail
+        expr: |
+          max by (job, outcome) (zeppelin_cluster_failing_schedules) > 0
+            or sum by (job, outcome) (
+              increase(zeppelin_cluster_runs_total{trigger="schedule", outcome=~"failed|missed"}[15m])
+            ) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: Scheduled runs of notes have the outcome {{ $labels.outcome }}
+          description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+
       # Only for notes on the disks of the servers.
       - alert: ZeppelinStorageBehind
         expr: zeppelin_cluster_storage_incomplete_notes > 0

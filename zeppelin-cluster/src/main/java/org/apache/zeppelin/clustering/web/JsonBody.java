@@ -39,6 +39,10 @@ final class JsonBody {
     throw new IllegalArgumentException("The request body must be a JSON object");
   }
 
+  boolean isEmpty() {
+    return fields.entrySet().isEmpty();
+  }
+
   String text(String field, String otherwise) {
     if (!fields.has(field)) {
       return otherwise;

@@ -29,6 +29,14 @@ final class Outcome {
     return new Outcome(404, "NOT_FOUND", message, null);
   }
 
+  static Outcome forbidden(String message) {
+    return new Outcome(403, "FORBIDDEN", message, null);
+  }
+
+  static Outcome conflict(String message) {
+    return new Outcome(409, "CONFLICT", message, null);
+  }
+
   static Outcome failed(String message) {
     return new Outcome(503, "SERVICE_UNAVAILABLE", message, null);
   }

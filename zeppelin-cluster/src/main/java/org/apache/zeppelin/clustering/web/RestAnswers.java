@@ -8,6 +8,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ public final class RestAnswers {
   private final ClusterActions actions;
   private final LogRequests logs;
   private final StatusApi status;
+  private final RunRequests runs;
   private final Rights rights;
   private final String warning;
   private final ConsoleFiles console = new ConsoleFiles();
@@ -36,12 +38,14 @@ public final class RestAnswers {
       ClusterActions actions,
       LogRequests logs,
       StatusApi status,
+      RunRequests runs,
       Rights rights,
       String warning) {
     this.api = api;
     this.actions = actions;
     this.logs = logs;
     this.status = status;
+    this.runs = runs;
     this.rights = rights;
     this.warning = warning;
   }
@@ -65,6 +69,9 @@ public final class RestAnswers {
           asker.name(),
           refusal.get().message);
       return answer(refusal.get().status, refusal.get().name, refusal.get().message, null);
+    }
+    if (RunRequests.concerns(path)) {
+      return runs(method, path, query, content, asker);
     }
     switch (method) {
       case "GET":
@@ -106,6 +113,22 @@ public final class RestAnswers {
     } catch (IOException | MetadataException | IllegalStateException e) {
       // IllegalStateException: this server has not joined yet.
       LOGGER.warn("Request failed method={} path=/cluster/{}", method, path, e);
+      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
+    }
+  }
+
+  private Answer runs(String method, String path, String query, byte[] content, Asker asker) {
+    try {
+      return answer(runs.answer(method, path, query, content, asker, rights.administers(asker)));
+    } catch (IllegalArgumentException e) {
+      return answer(400, "BAD_REQUEST", e.getMessage(), null);
+    } catch (IOException | MetadataException | IllegalStateException e) {
+      // Pages and commands ask again and again, so the line has no stack trace.
+      LOGGER.info(
+          "Request not answered method={} path=/cluster/{} reason={}",
+          method,
+          Words.printable(path),
+          Words.printable(e.toString()));
       return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
     }
   }

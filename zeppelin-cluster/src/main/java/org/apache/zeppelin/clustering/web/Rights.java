@@ -36,7 +36,10 @@ public final class Rights {
     if (!asker.loggedIn()) {
       return Optional.of(new Refusal(401, "UNAUTHORIZED", "Log in first"));
     }
-    if (method.equals("GET") && FOR_USERS.contains(path) || administers(asker)) {
+    // For runs, the permissions of each note decide.
+    if (method.equals("GET") && FOR_USERS.contains(path)
+        || RunRequests.concerns(path)
+        || administers(asker)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -14,6 +14,8 @@ import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.runs.report.RunCounts;
+import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -71,6 +73,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final ScheduledNotes cron;
   private final JobPages jobs;
   private final SearchPages search;
+  private final RunCounts runCounts;
+  private final Optional<Webhook> webhook;
   private final Draining draining;
   private final Optional<FileImport> imports;
   private final ZeppelinRelease zeppelin;
@@ -234,6 +238,12 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
                 own ->
                     new FileImport(
                         services.metadata(), zeppelin, settings.zeppelin(), known, own, this));
+    this.runCounts = RunCounts.of(runs());
+    this.webhook =
+        settings
+            .webhook()
+            .map(hook -> new Webhook(hook, settings.metadata().clusterName(), tree.local()::path));
+    webhook.ifPresent(hook -> runs().addListener(hook::ended));
     this.draining =
         new Draining(
             services.servers(),
@@ -328,6 +338,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     tree.close();
     interpreters.close();
     services.servers().close();
+    webhook.ifPresent(Webhook::close);
   }
 
   MemberInterpreters interpreters() {
@@ -414,6 +425,14 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   ScheduledNotes cron() {
     return cron;
+  }
+
+  RunCounts runCounts() {
+    return runCounts;
+  }
+
+  Optional<Webhook> webhook() {
+    return webhook;
   }
 
   JobPages jobs() {

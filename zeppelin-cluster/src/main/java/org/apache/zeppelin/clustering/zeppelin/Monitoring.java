@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ClusterMetrics;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ReadinessCheck;
@@ -53,6 +54,7 @@ final class Monitoring {
         member.browsers()::count,
         member.openNotes().requests().forwarded());
     metrics.processes(member.interpreters().cluster().metrics());
+    metrics.runs(member.runCounts(), () -> member.webhook().map(Webhook::failures).orElse(0L));
     services
         .storage()
         .flatMap(OwnStorage::mirror)

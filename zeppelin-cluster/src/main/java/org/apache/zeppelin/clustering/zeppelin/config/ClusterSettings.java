@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.notes.NoteSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcLimits;
+import org.apache.zeppelin.clustering.runs.report.WebhookSettings;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.storage.MirrorSettings;
@@ -76,6 +77,7 @@ public final class ClusterSettings {
   private final NoteSettings notes;
   private final StorageSettings storage;
   private final Optional<MirrorSettings> mirror;
+  private final Optional<WebhookSettings> webhook;
   private final long formerCheckMillis;
   private final Optional<Path> sharedDirectory;
   private final boolean directoryIsFirst;
@@ -114,6 +116,7 @@ public final class ClusterSettings {
     this.serverSettings = serverSettings(reader, format);
     this.metadata = MetadataReader.read(reader, address, bind, name, Path.of(home), format);
     this.mirror = MirrorReader.read(reader, Path.of(home), storage.own());
+    this.webhook = WebhookReader.read(reader, Path.of(home));
     this.formerCheckMillis = reader.number("zeppelin.cluster.notes.former.check.ms", 60_000, 100);
     this.placement = PlacementReader.read(reader);
     this.interpreters =
@@ -328,6 +331,11 @@ public final class ClusterSettings {
   /** Empty if there is no Git mirror. */
   public Optional<MirrorSettings> mirror() {
     return mirror;
+  }
+
+  /** Empty if no webhook reports runs. */
+  public Optional<WebhookSettings> webhook() {
+    return webhook;
   }
 
   /** Time between two searches for new files in the imported directory of notes. */

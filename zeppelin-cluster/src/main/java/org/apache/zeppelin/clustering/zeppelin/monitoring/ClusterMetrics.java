@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,10 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
+import org.apache.zeppelin.clustering.runs.Run.Outcome;
+import org.apache.zeppelin.clustering.runs.Run.Trigger;
+import org.apache.zeppelin.clustering.runs.report.RunCounts;
+import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.storage.BackupReport;
 
@@ -111,6 +116,32 @@ public final class ClusterMetrics {
         processes::takeovers);
   }
 
+  /** All counters exist from the start, because Prometheus sees no increase in a new series. */
+  public void runs(RunCounts runs, LongSupplier webhookFailures) {
+    for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.RUNNING))) {
+      for (Trigger trigger : Trigger.values()) {
+        counter(
+            "runs",
+            "Runs of whole notes whose end this server has recorded",
+            () -> runs.ended(trigger, outcome),
+            "outcome",
+            RunJson.word(outcome),
+            "trigger",
+            RunJson.word(trigger));
+      }
+    }
+    for (Outcome outcome : List.of(Outcome.FAILED, Outcome.MISSED)) {
+      gauge(
+          "failing.schedules",
+          "Schedules of the cluster without a success since a failed or missed run",
+          () -> runs.failing(outcome),
+          "outcome",
+          RunJson.word(outcome));
+    }
+    gauge("running.notes", "Runs of whole notes in the cluster that have not ended", runs::running);
+    counter("webhook.failures", "Runs that the webhook has not delivered", webhookFailures);
+  }
+
   /** For notes on the disks of the servers. */
   public void storage(Supplier<NoteCopies> notes, LongSupplier freeBytes) {
     gauge(
@@ -157,13 +188,14 @@ public final class ClusterMetrics {
     gauge(name, description, () -> value.getAsBoolean() ? 1 : 0);
   }
 
-  private void gauge(String name, String description, Supplier<Number> value) {
-    Gauge.builder(PREFIX + name, value).description(description).register(registry);
+  private void gauge(String name, String description, Supplier<Number> value, String... tags) {
+    Gauge.builder(PREFIX + name, value).tags(tags).description(description).register(registry);
   }
 
   /** Micrometer has only a weak reference to the second argument, so it is not the supplier. */
-  private void counter(String name, String description, LongSupplier value) {
+  private void counter(String name, String description, LongSupplier value, String... tags) {
     FunctionCounter.builder(PREFIX + name, registry, any -> value.getAsLong())
+        .tags(tags)
         .description(description)
         .register(registry);
   }

@@ -23,6 +23,10 @@ import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
+import org.apache.zeppelin.clustering.runs.Run.Outcome;
+import org.apache.zeppelin.clustering.runs.Run.Trigger;
+import org.apache.zeppelin.clustering.runs.report.FakeRuns;
+import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.storage.BackupReport;
 import org.junit.Before;
@@ -41,6 +45,7 @@ public class ClusterMetricsTest {
   // Like Zeppelin's global registry, to which Zeppelin can add the other one later.
   private final CompositeMeterRegistry registry = new CompositeMeterRegistry();
   private final OperationMetrics commits = new OperationMetrics(now::get);
+  private final FakeRuns runs = new FakeRuns();
 
   @Before
   public void register() {
@@ -63,6 +68,7 @@ public class ClusterMetricsTest {
             new BackupReport("b:1", 1_000, 60_000, ""),
             new BackupReport("c:1", 80_000, 3_600_000, ""));
     metrics.backups(() -> backups, () -> 200_000);
+    metrics.runs(RunCounts.of(runs), () -> 2);
     registry.add(prometheus);
   }
 
@@ -101,6 +107,26 @@ public class ClusterMetricsTest {
     assertValue("zeppelin_cluster_mirror_failures", 3);
     assertValue("zeppelin_cluster_backup_age_seconds", 120);
     assertValue("zeppelin_cluster_backup_interval_seconds", 60);
+  }
+
+  @Test
+  public void aScheduleFailsUntilItsNoteSucceeds() throws IOException {
+    String failed = "zeppelin_cluster_runs_total{outcome=\"failed\",trigger=\"schedule\",}";
+    String failing = "zeppelin_cluster_failing_schedules{outcome=\"failed\",}";
+    assertValue(failed, 0);
+    List.of("A", "B", "C").forEach(runs::schedule);
+    runs.end("A", Outcome.FAILED, Outcome.FAILED, Outcome.SKIPPED);
+    runs.end("B", Outcome.MISSED);
+    runs.end(runs.next("C").trigger(Trigger.BROWSER).outcome(Outcome.FAILED));
+    runs.start("C", "ann", Set.of());
+    assertValue(failed, 2);
+    assertValue(failing, 1);
+    assertValue("zeppelin_cluster_runs_total{outcome=\"missed\",trigger=\"schedule\",}", 1);
+    assertValue("zeppelin_cluster_failing_schedules{outcome=\"missed\",}", 1);
+    assertValue("zeppelin_cluster_running_notes", 1);
+    assertValue("zeppelin_cluster_webhook_failures_total", 2);
+    runs.end(runs.next("A").trigger(Trigger.CLUSTER).outcome(Outcome.SUCCEEDED));
+    assertValue(failing, 0);
   }
 
   /** Compares docs/monitoring.md, the alerts and the dashboard with the metrics. */

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.runs.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.Run.Outcome;
+import org.apache.zeppelin.clustering.runs.Run.Trigger;
+import org.apache.zeppelin.clustering.runs.Runs;
+
+/** The numbers for the metrics of runs. Thread safe; no method blocks. */
+public final class RunCounts {
+
+  private final Runs runs;
+  private final Map<Map.Entry<Trigger, Outcome>, Long> ended = new ConcurrentHashMap<>();
+
+  private RunCounts(Runs runs) {
+    this.runs = runs;
+  }
+
+  /** Counts the runs that end after this call. */
+  public static RunCounts of(Runs runs) {
+    RunCounts counts = new RunCounts(runs);
+    runs.addListener(
+        run -> counts.ended.merge(Map.entry(run.trigger(), run.outcome()), 1L, Long::sum));
+    return counts;
+  }
+
+  /** The runs whose end this server has recorded. No other server counts them. */
+  public long ended(Trigger trigger, Outcome outcome) {
+    return ended.getOrDefault(Map.entry(trigger, outcome), 0L);
+  }
+
+  /** The runs of the cluster that have not ended. */
+  public int running() {
+    return runs.running().size();
+  }
+
+  /**
+   * The schedules of the cluster whose note has not succeeded since a scheduled run had this
+   * outcome. Unlike {@link #ended}, this number survives the loss of a server.
+   */
+  public long failing(Outcome outcome) {
+    return runs.schedules().stream()
+        .flatMap(
+            schedule ->
+                failures(runs.history(schedule.noteId()))
+                    .filter(run -> run.trigger() == Trigger.SCHEDULE)
+                    .limit(1))
+        .filter(run -> run.outcome() == outcome)
+        .count();
+  }
+
+  /**
+   * Returns the newest failed or missed run after which no run has succeeded. A skipped or
+   * cancelled run does not hide it.
+   *
+   * @param history the newest first
+   */
+  public static Optional<Run> failure(List<Run> history) {
+    return failures(history).findFirst();
+  }
+
+  private static Stream<Run> failures(List<Run> history) {
+    return history.stream()
+        .takeWhile(run -> run.outcome() != Outcome.SUCCEEDED)
+        .filter(run -> run.outcome() == Outcome.FAILED || run.outcome() == Outcome.MISSED);
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.runs.report;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Posts ended runs as JSON to the URL of an administrator, on a thread of its own. Thread safe.
+ *
+ * <p>The queue is in memory. A run can arrive twice if an answer is lost. The messages of the HTTP
+ * client's exceptions can quote the URL, so they are not logged.
+ */
+public final class Webhook implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(Webhook.class);
+  private static final Gson GSON = new Gson();
+
+  private final WebhookSettings settings;
+  private final String cluster;
+  private final Function<String, Optional<String>> paths;
+  private final HttpClient http;
+  private final Semaphore room;
+  private final ScheduledExecutorService sender = DaemonThreads.scheduler("cluster-webhook");
+  private final AtomicLong failures = new AtomicLong();
+
+  /**
+   * @param cluster the name of the cluster
+   * @param paths returns the path of a note
+   */
+  public Webhook(
+      WebhookSettings settings, String cluster, Function<String, Optional<String>> paths) {
+    this.settings = settings;
+    this.cluster = cluster;
+    this.paths = paths;
+    this.room = new Semaphore(settings.maxQueued);
+    this.http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofMillis(settings.timeoutMillis))
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
+  }
+
+  /** Queues a run if the settings select it. Neither blocks nor throws. */
+  public void ended(Run run) {
+    if (!settings.selects(run)) {
+      return;
+    }
+    if (room.tryAcquire()) {
+      schedule(run, 1, 0);
+    } else {
+      lost(run, "the queue is full (zeppelin.cluster.runs.webhook.queue.max)");
+    }
+  }
+
+  /** The number of runs that were given up without a delivery. */
+  public long failures() {
+    return failures.get();
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // An attempt handles its own failure.
+  private void schedule(Run run, int attempt, long pauseMillis) {
+    try {
+      sender.schedule(() -> attempt(run, attempt), pauseMillis, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      giveUp(run, "this server stops");
+    }
+  }
+
+  private void attempt(Run run, int attempt) {
+    String problem;
+    boolean passing = true;
+    try {
+      int status = post(run);
+      if (status / 100 == 2) {
+        room.release();
+        return;
+      }
+      problem = "the receiver answers with status " + status;
+      passing = status >= 500 || status == 408 || status == 429;
+    } catch (IOException | RuntimeException e) {
+      problem = reason(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return;
+    }
+    if (passing && attempt < settings.maxAttempts) {
+      schedule(run, attempt + 1, (long) Math.scalb((double) settings.retryMillis, attempt - 1));
+    } else {
+      giveUp(run, problem + " in attempt " + attempt);
+    }
+  }
+
+  private int post(Run run) throws IOException, InterruptedException {
+    JsonObject json = RunJson.of(run, true, true);
+    json.addProperty("cluster", cluster);
+    paths.apply(run.noteId()).ifPresent(path -> json.addProperty("path", path));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(settings.url)
+            .timeout(Duration.ofMillis(settings.timeoutMillis))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(GSON.toJson(json)));
+    if (settings.url.getUserInfo() != null) {
+      byte[] login = settings.url.getUserInfo().getBytes(StandardCharsets.UTF_8);
+      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    // The timeout ends with the headers, so the body is not read: it could be endless.
+    HttpResponse<InputStream> response =
+        http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+    response.body().close();
+    return response.statusCode();
+  }
+
+  private static String reason(Exception e) {
+    if (e instanceof HttpTimeoutException) {
+      return "the receiver does not answer in time (zeppelin.cluster.runs.webhook.timeout.ms)";
+    }
+    if (e instanceof ConnectException) {
+      return "the receiver refuses the connection or has an unknown name";
+    }
+    return e instanceof SSLException
+        ? "the TLS handshake fails, or Java does not trust the certificate"
+        : "the receiver closes the connection or sends no valid answer";
+  }
+
+  private void giveUp(Run run, String reason) {
+    room.release();
+    lost(run, reason);
+  }
+
+  private void lost(Run run, String reason) {
+    LOGGER.warn("Webhook not delivered {} reason={}", run, reason);
+    failures.incrementAndGet();
+  }
+
+  /** Sends what is due for up to 5 s, and repeats nothing. */
+  @Override
+  public void close() {
+    sender.shutdown();
+    DaemonThreads.await(sender);
+    sender.shutdownNow();
+    int left = settings.maxQueued - room.availablePermits();
+    if (left > 0) {
+      LOGGER.warn("Webhook not delivered runs={} reason=this server stops", left);
+    }
+  }
+}

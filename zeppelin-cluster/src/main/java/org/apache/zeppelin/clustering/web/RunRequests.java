@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.Runs;
+import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.runs.report.RunCounts;
+import org.apache.zeppelin.clustering.runs.report.RunJson;
+
+/**
+ * Answers the calls below {@code /api/cluster/runs}. Thread safe; methods block.
+ *
+ * <p>The permissions of a note decide who sees, starts and cancels its runs. Administrators see all
+ * runs, as they see all open notes, but errors only of notes that they may read.
+ */
+public final class RunRequests {
+
+  private static final String PATH = "runs";
+  private static final String TRASH = "/~Trash/";
+  private static final int OUTCOMES = 10;
+
+  private static final Map<String, Predicate<Note>> KINDS =
+      Map.of(
+          "failed", note -> note.failure.isPresent(),
+          "running", note -> !note.running.isEmpty(),
+          "scheduled", note -> note.schedule.isPresent());
+
+  /** Notes with a schedule keep their places while nothing fails or starts. */
+  private static final Comparator<Note> FAILURES_FIRST =
+      Comparator.<Note, Boolean>comparing(note -> note.failure.isEmpty())
+          .thenComparing(note -> note.failure.isPresent() && note.schedule.isEmpty())
+          .thenComparing(note -> note.running.isEmpty())
+          .thenComparing(note -> note.schedule.isEmpty())
+          .thenComparingLong(
+              note ->
+                  note.schedule.isPresent() || note.history.isEmpty()
+                      ? 0
+                      : -note.history.get(0).endMillis())
+          .thenComparing(note -> note.path);
+
+  private final Supplier<Runs> runs;
+  private final Permitted permitted;
+  private final Function<String, Optional<String>> paths;
+  private final Function<String, Optional<String>> ids;
+
+  /** Selects the notes to which a user has a right. */
+  @FunctionalInterface
+  public interface Permitted {
+
+    /**
+     * Also brings this server's copy of the metadata up to date.
+     *
+     * @param names the user's name and roles
+     * @throws IOException if this server cannot read the permissions
+     */
+    Collection<String> notes(Right right, Collection<String> noteIds, Set<String> names)
+        throws IOException;
+  }
+
+  /**
+   * @param runs waits until this server has joined the cluster
+   * @param paths returns the path of a note; must not block
+   * @param ids finds the id of a note by its path
+   */
+  public RunRequests(
+      Supplier<Runs> runs,
+      Permitted permitted,
+      Function<String, Optional<String>> paths,
+      Function<String, Optional<String>> ids) {
+    this.runs = runs;
+    this.permitted = permitted;
+    this.paths = paths;
+    this.ids = ids;
+  }
+
+  /**
+   * @param path the path after {@code cluster/}
+   */
+  static boolean concerns(String path) {
+    return path.equals(PATH) || path.startsWith(PATH + "/");
+  }
+
+  /**
+   * @param path a path for which {@link #concerns} is true
+   * @param admin true if the user may see the whole cluster
+   * @throws IllegalArgumentException if the request is invalid, with a message for the user
+   * @throws IOException if a later attempt can succeed, with a message for the user
+   */
+  Outcome answer(
+      String method, String path, String query, byte[] content, Asker asker, boolean admin)
+      throws IOException {
+    String[] parts = path.split("/", -1);
+    Call call = new Call(asker, admin);
+    switch (method + " " + parts.length) {
+      case "GET 1":
+        return call.list("?" + query);
+      case "GET 2":
+        return call.note(parts[1], Right.READ, () -> call.history(parts[1]));
+      case "GET 3":
+        return call.note(parts[1], Right.READ, () -> call.run(parts[1], parts[2]));
+      case "POST 2":
+        if (!new JsonBody(content).isEmpty()) {
+          throw new IllegalArgumentException(
+              "This call takes no parameters. Send them with POST /api/notebook/job/" + parts[1]);
+        }
+        return call.note(parts[1], Right.RUN, () -> call.start(parts[1]));
+      case "DELETE 3":
+        return call.note(parts[1], Right.RUN, () -> call.cancel(parts[1], parts[2]));
+      default:
+        return Outcome.missing("Not found: " + method + " /cluster/" + path);
+    }
+  }
+
+  private static int limit(String query) {
+    Optional<String> limit = NoteRequests.parameter(query, "limit");
+    if (limit.isPresent() && !limit.get().matches("[0-9]{1,9}")) {
+      throw new IllegalArgumentException(
+          "Invalid value of limit: '" + limit.get() + "'. Use a number of notes");
+    }
+    return limit.map(Integer::valueOf).orElse(Integer.MAX_VALUE);
+  }
+
+  private static Predicate<Note> selection(String query) {
+    String only = NoteRequests.parameter(query, "only").orElse("");
+    if (!only.isEmpty() && !KINDS.containsKey(only)) {
+      throw new IllegalArgumentException(
+          "Invalid value of only: '" + only + "'. Use failed, running or scheduled");
+    }
+    String text = NoteRequests.parameter(query, "filter").orElse("").toLowerCase(Locale.ROOT);
+    return KINDS
+        .getOrDefault(only, any -> true)
+        .and(note -> (note.path + "\n" + note.id).toLowerCase(Locale.ROOT).contains(text));
+  }
+
+  @FunctionalInterface
+  private interface Action {
+    Outcome run() throws IOException;
+  }
+
+  /** One request of one user. */
+  private final class Call {
+    private final Runs all = runs.get();
+    private final String user;
+    private final Set<String> names;
+    private final boolean admin;
+    private Set<String> readable = Set.of();
+    private Set<String> runnable = Set.of();
+
+    Call(Asker asker, boolean admin) {
+      this.user = asker.name();
+      this.names = new HashSet<>(asker.roles());
+      this.names.add(user);
+      this.admin = admin;
+    }
+
+    /** Call this before runs are read, so that no server shows an older state than another. */
+    private Set<String> allowed(Right right, Collection<String> noteIds) throws IOException {
+      return new HashSet<>(permitted.notes(right, noteIds, names));
+    }
+
+    private boolean sees(String noteId) {
+      return (admin || readable.contains(noteId)) && paths.apply(noteId).isPresent();
+    }
+
+    Outcome list(String query) throws IOException {
+      int limit = limit(query);
+      Predicate<Note> selection = selection(query);
+      Optional<String> path = NoteRequests.parameter(query, "path");
+      List<Schedule> schedules = all.schedules();
+      Set<String> noteIds = new HashSet<>();
+      if (path.isPresent()) {
+        path.flatMap(ids).ifPresent(noteIds::add);
+      } else {
+        noteIds.addAll(all.notesWithHistory());
+        noteIds.removeIf(id -> paths.apply(id).orElse(TRASH).startsWith(TRASH));
+        all.running().forEach(run -> noteIds.add(run.noteId()));
+        schedules.forEach(schedule -> noteIds.add(schedule.noteId()));
+      }
+      readable = allowed(Right.READ, noteIds);
+      List<Note> notes = notes(noteIds.stream().filter(this::sees), schedules);
+      JsonObject counts = new JsonObject();
+      counts.addProperty("all", notes.size());
+      KINDS.forEach((kind, is) -> counts.addProperty(kind, notes.stream().filter(is).count()));
+      notes.removeIf(selection.negate());
+      notes.sort(FAILURES_FIRST);
+      List<Note> shown = notes.subList(0, Math.min(limit, notes.size()));
+      if (!shown.isEmpty()) {
+        runnable =
+            allowed(Right.RUN, shown.stream().map(note -> note.id).collect(Collectors.toList()));
+      }
+      JsonObject body = new JsonObject();
+      body.add("counts", counts);
+      body.addProperty("matching", notes.size());
+      body.add("notes", array(shown, this::json));
+      return Outcome.done("", body);
+    }
+
+    private List<Note> notes(Stream<String> noteIds, List<Schedule> schedules) {
+      Map<String, Schedule> scheduled = new HashMap<>();
+      schedules.forEach(schedule -> scheduled.put(schedule.noteId(), schedule));
+      // Before the history: a run that ends meanwhile is then in both, and not in neither.
+      Map<String, List<Run>> running =
+          all.running().stream().collect(Collectors.groupingBy(Run::noteId));
+      return noteIds
+          .map(
+              id ->
+                  new Note(
+                      id,
+                      paths.apply(id).orElse(""),
+                      Optional.ofNullable(scheduled.get(id)),
+                      running.getOrDefault(id, List.of()),
+                      all.history(id)))
+          .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** The answer is the same for a note that does not exist and one that the user may not see. */
+    Outcome note(String noteId, Right right, Action action) throws IOException {
+      readable = allowed(Right.READ, List.of(noteId));
+      if (!sees(noteId)) {
+        return Outcome.missing("There is no note " + noteId + " that user " + user + " may read");
+      }
+      if (right == Right.RUN && allowed(right, List.of(noteId)).isEmpty()) {
+        return Outcome.forbidden(
+            "User " + user + " may not run note " + noteId + ". Its owner can permit this");
+      }
+      return action.run();
+    }
+
+    Outcome history(String noteId) throws IOException {
+      runnable = allowed(Right.RUN, List.of(noteId));
+      Note note = notes(Stream.of(noteId), all.schedules()).get(0);
+      JsonObject body = json(note);
+      body.add("history", array(note.history, this::json));
+      return Outcome.done("", body);
+    }
+
+    Outcome run(String noteId, String runId) {
+      Optional<Run> run = all.find(noteId, runId);
+      if (run.isEmpty()) {
+        return unknown(noteId, runId);
+      }
+      JsonObject body = json(run.get());
+      run.filter(ended -> ended.outcome() == Run.Outcome.FAILED)
+          .flatMap(this::nextAttempt)
+          .ifPresent(next -> body.addProperty("nextAttempt", next.id()));
+      return Outcome.done("", body);
+    }
+
+    /** The run that has started the note again from its top. */
+    private Optional<Run> nextAttempt(Run failed) {
+      return Stream.concat(all.running().stream(), all.history(failed.noteId()).stream())
+          .filter(run -> run.noteId().equals(failed.noteId()))
+          .filter(run -> run.dueMillis() == failed.dueMillis())
+          .filter(run -> run.attempt() == failed.attempt() + 1)
+          .findFirst();
+    }
+
+    private Outcome unknown(String noteId, String runId) {
+      return Outcome.missing("Note " + noteId + " has no run " + runId + " among its last runs");
+    }
+
+    Outcome start(String noteId) throws IOException {
+      try {
+        return run(noteId, all.start(noteId, user, names));
+      } catch (AlreadyRunningException e) {
+        return Outcome.conflict(e.getMessage());
+      }
+    }
+
+    Outcome cancel(String noteId, String runId) throws IOException {
+      if (all.cancel(noteId, runId)) {
+        return run(noteId, runId);
+      }
+      return all.find(noteId, runId).isPresent()
+          ? Outcome.conflict("Run " + runId + " has already ended")
+          : unknown(noteId, runId);
+    }
+
+    private JsonObject json(Note note) {
+      JsonObject json = new JsonObject();
+      json.addProperty("id", note.id);
+      json.addProperty("path", note.path);
+      json.addProperty("mayRun", runnable.contains(note.id));
+      note.schedule.ifPresent(
+          schedule -> {
+            json.addProperty("cron", schedule.expression());
+            RunJson.addTime(json, "next", schedule.nextMillis());
+          });
+      json.add("running", array(note.running, this::json));
+      note.failure.ifPresent(run -> json.add("failure", json(run)));
+      note.history.stream().findFirst().ifPresent(run -> json.add("last", json(run)));
+      JsonArray outcomes = new JsonArray();
+      note.history.stream().limit(OUTCOMES).forEach(r -> outcomes.add(RunJson.word(r.outcome())));
+      json.add("outcomes", outcomes);
+      return json;
+    }
+
+    private JsonObject json(Run run) {
+      return RunJson.of(run, admin, readable.contains(run.noteId()));
+    }
+
+    private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {
+      JsonArray array = new JsonArray();
+      items.forEach(item -> array.add(json.apply(item)));
+      return array;
+    }
+  }
+
+  /** A note with its schedule and its runs. */
+  private static final class Note {
+    final String id;
+    final String path;
+    final Optional<Schedule> schedule;
+    final List<Run> running;
+    final List<Run> history;
+    final Optional<Run> failure;
+
+    Note(
+        String id, String path, Optional<Schedule> schedule, List<Run> running, List<Run> history) {
+      this.id = id;
+      this.path = path;
+      this.schedule = schedule;
+      this.running =
+          running.stream()
+              .filter(run -> history.stream().noneMatch(ended -> ended.id().equals(run.id())))
+              .collect(Collectors.toList());
+      this.history = history;
+      this.failure = RunCounts.failure(history);
+    }
+  }
+}

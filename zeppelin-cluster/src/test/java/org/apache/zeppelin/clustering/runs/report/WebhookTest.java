@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.runs.report;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotNull;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.log4j.AppenderSkeleton;
+import org.apache.log4j.Level;
+import org.apache.log4j.Logger;
+import org.apache.log4j.spi.LoggingEvent;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Test;
+
+/** Sends runs to a receiver on the loopback address. */
+public class WebhookTest {
+
+  private static final int SILENT = -1;
+  private static final int BROKEN = -2;
+  private static final int ENDLESS = -3;
+  private static final int ATTEMPTS = 3;
+  private static final int QUEUE = 2;
+  private static final long LONG_MILLIS = 60_000;
+  private static final String TEXT = "</script> \"a\\b\" \u001b[31m \u00e4\u4e2d";
+
+  private final FakeRuns runs = new FakeRuns();
+  private final Queue<Integer> answers = new ConcurrentLinkedQueue<>();
+  private final BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+  private final Logger logger = Logger.getLogger(Webhook.class);
+  private HttpServer receiver;
+  private Webhook webhook;
+
+  @Before
+  public void start() throws IOException {
+    receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext("/", this::receive);
+    receiver.start();
+    logger.setLevel(Level.ALL);
+    logger.addAppender(
+        new AppenderSkeleton() {
+          @Override
+          protected void append(LoggingEvent event) {
+            log.add(event.getRenderedMessage() + " " + event.getThrowableInformation());
+          }
+
+          @Override
+          public void close() {}
+
+          @Override
+          public boolean requiresLayout() {
+            return false;
+          }
+        });
+  }
+
+  @After
+  public void stop() {
+    receiver.stop(0);
+    webhook.close();
+    logger.removeAllAppenders();
+    logger.setLevel(null);
+    assertFalse(log.toString(), log.toString().contains("s3cret"));
+  }
+
+  private void receive(HttpExchange exchange) throws IOException {
+    int status = Optional.ofNullable(answers.poll()).orElse(204);
+    heads.add(
+        String.join(
+            " ",
+            exchange.getRequestMethod(),
+            exchange.getRequestURI().toString(),
+            exchange.getRequestHeaders().getFirst("Content-Type"),
+            exchange.getRequestHeaders().getFirst("Authorization")));
+    bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+    if (status == ENDLESS) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().flush();
+    } else if (status != SILENT) {
+      if (status != BROKEN) {
+        exchange.getResponseHeaders().add("Location", "/elsewhere");
+        exchange.sendResponseHeaders(status, -1);
+      }
+      exchange.close();
+    }
+  }
+
+  private void open(long timeoutMillis, Integer... statuses) {
+    answers.addAll(List.of(statuses));
+    URI url =
+        URI.create(
+            "http://ann:s3cret@127.0.0.1:" + receiver.getAddress().getPort() + "/s3cret?t=s3cret");
+    webhook =
+        new Webhook(
+            new WebhookSettings(
+                url,
+                Set.of(Run.Outcome.FAILED),
+                Set.of(Run.Trigger.SCHEDULE),
+                timeoutMillis,
+                1,
+                ATTEMPTS,
+                QUEUE),
+            "east",
+            id -> Optional.of("/" + TEXT));
+    runs.addListener(webhook::ended);
+  }
+
+  private static String next(BlockingQueue<String> queue) throws InterruptedException {
+    String item = queue.poll(20, TimeUnit.SECONDS);
+    assertNotNull("nothing has arrived", item);
+    return item;
+  }
+
+  private JsonObject received() throws InterruptedException {
+    return new Gson().fromJson(next(bodies), JsonObject.class);
+  }
+
+  private void assertGivenUp(String reason) throws InterruptedException {
+    String line = next(log);
+    assertTrue(line, line.contains(reason));
+    assertFalse(line, line.contains("s3cret"));
+  }
+
+  @Test
+  public void aSelectedRunArrivesWithTheTextOfItsUser() throws Exception {
+    open(LONG_MILLIS);
+    runs.end("A", Run.Outcome.SUCCEEDED);
+    runs.end(runs.next("A").outcome(Run.Outcome.FAILED).trigger(Run.Trigger.BROWSER));
+    runs.end(runs.next("A").outcome(Run.Outcome.FAILED).error(TEXT).failedParagraph("p2"));
+    JsonObject run = received();
+    assertEquals("r3", run.get("id").getAsString());
+    assertEquals("failed", run.get("outcome").getAsString());
+    assertEquals("east", run.get("cluster").getAsString());
+    assertEquals("p2", run.get("failedParagraph").getAsString());
+    assertEquals(TEXT, run.get("error").getAsString());
+    assertEquals("/" + TEXT, run.get("path").getAsString());
+    assertEquals("POST /s3cret?t=s3cret application/json Basic YW5uOnMzY3JldA==", next(heads));
+  }
+
+  @Test
+  public void passingErrorsAreRepeatedUntilOneAttemptSucceeds() throws Exception {
+    open(LONG_MILLIS, BROKEN, 429);
+    runs.end("A", Run.Outcome.FAILED);
+    JsonObject first = received();
+    assertEquals(first, received());
+    assertEquals(first, received());
+    webhook.close();
+    assertEquals(0, webhook.failures());
+    assertEquals(List.of(), List.copyOf(log));
+  }
+
+  @Test
+  public void attemptsAreLimitedAndFreeTheirPlaceInTheQueue() throws Exception {
+    open(LONG_MILLIS);
+    for (int run = 1; run <= QUEUE + 1; run++) {
+      answers.addAll(List.of(500, 408, 503));
+      runs.end("A", Run.Outcome.FAILED);
+      assertGivenUp("status 503 in attempt 3");
+      assertEquals(run * ATTEMPTS, bodies.size());
+    }
+    webhook.close();
+    assertEquals(QUEUE + 1, webhook.failures());
+  }
+
+  @Test
+  public void redirectsAndRefusalsAreNeitherFollowedNorRepeated() throws Exception {
+    open(LONG_MILLIS);
+    for (int status : new int[] {302, 307, 404}) {
+      answers.add(status);
+      runs.end("A", Run.Outcome.FAILED);
+      assertGivenUp("status " + status + " in attempt 1");
+    }
+    assertEquals(heads.toString(), 3, heads.size());
+  }
+
+  @Test
+  public void aSilentReceiverIsGivenUp() throws Exception {
+    open(100, SILENT, SILENT, SILENT);
+    runs.end("A", Run.Outcome.FAILED);
+    assertGivenUp("does not answer in time");
+  }
+
+  @Test
+  public void anEndlessAnswerDelaysNoFurtherRun() throws Exception {
+    open(LONG_MILLIS, ENDLESS);
+    runs.end("A", Run.Outcome.FAILED, Run.Outcome.FAILED);
+    assertEquals("r1", received().get("id").getAsString());
+    assertEquals("r2", received().get("id").getAsString());
+  }
+
+  @Test
+  public void runsEndWhileTheReceiverHangsAndTheQueueIsFull() throws Exception {
+    open(LONG_MILLIS, SILENT);
+    for (int run = 0; run < QUEUE + 5; run++) {
+      runs.end("A", Run.Outcome.FAILED);
+    }
+    assertEquals(5, webhook.failures());
+    assertGivenUp("the queue is full");
+    assertEquals("r1", received().get("id").getAsString());
+  }
+
+  @Test
+  public void aRunEndsAfterTheWebhookWasClosed() throws Exception {
+    open(LONG_MILLIS);
+    webhook.close();
+    runs.end("A", Run.Outcome.FAILED);
+    assertGivenUp("this server stops");
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.config;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.report.WebhookSettings;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Reads the settings of the webhook. Nothing is sent. */
+public class WebhookReaderTest {
+
+  @Rule public final TemporaryFolder home = new TemporaryFolder();
+
+  private final Map<String, String> settings = new HashMap<>();
+
+  private void set(String name, String value) {
+    settings.put("zeppelin.cluster.runs.webhook." + name, value);
+  }
+
+  private void write(String url) throws IOException {
+    Files.writeString(home.getRoot().toPath().resolve("hook"), url);
+    set("url.file", "hook");
+  }
+
+  private Optional<WebhookSettings> read() {
+    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    when(configuration.getString(anyString(), anyString(), any()))
+        .thenAnswer(
+            call -> settings.getOrDefault(call.<String>getArgument(1), call.getArgument(2)));
+    return WebhookReader.read(new SettingReader(configuration), home.getRoot().toPath());
+  }
+
+  private void assertRefused(String reason) {
+    String message = assertThrows(InvalidSettingException.class, this::read).getMessage();
+    assertTrue(message, message.contains(reason));
+    assertFalse(message, message.contains("s3cret"));
+  }
+
+  private boolean selects(Run.Trigger trigger, Run.Outcome outcome) {
+    return read()
+        .orElseThrow()
+        .selects(Run.builder("r", "A").trigger(trigger).outcome(outcome).build());
+  }
+
+  @Test
+  public void thereIsNoWebhookByDefault() {
+    assertEquals(Optional.empty(), read());
+  }
+
+  @Test
+  public void failuresOfUnattendedRunsAreSelectedByDefault() throws IOException {
+    write("https://localhost/s3cret\n");
+    assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.FAILED));
+    assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.MISSED));
+    assertFalse(selects(Run.Trigger.SCHEDULE, Run.Outcome.SUCCEEDED));
+    assertFalse(selects(Run.Trigger.BROWSER, Run.Outcome.FAILED));
+    set("outcomes", "succeeded, skipped");
+    set("triggers", "browser");
+    assertTrue(selects(Run.Trigger.BROWSER, Run.Outcome.SKIPPED));
+    assertFalse(selects(Run.Trigger.BROWSER, Run.Outcome.FAILED));
+  }
+
+  @Test
+  public void mistakesAreNamedWithoutTheSecret() throws IOException {
+    for (String url :
+        List.of(
+            "",
+            "s3cret",
+            "file:///s3cret",
+            "ftp://localhost/s3cret",
+            "http://localhost:99999/s3cret",
+            "http://localhost/s3cret\nhttp://localhost/b")) {
+      write(url);
+      assertRefused("no valid URL");
+    }
+    set("url.file", "https://localhost/s3cret");
+    assertRefused("write the URL into a file");
+    set("url.file", "absent");
+    assertRefused("cannot be read");
+    for (String outcomes : List.of("failed,lost", "running", ",")) {
+      set("outcomes", outcomes);
+      assertRefused("cancelled,failed,missed,skipped,succeeded");
+    }
+  }
+}
