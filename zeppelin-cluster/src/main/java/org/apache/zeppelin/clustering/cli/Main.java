@@ -20,6 +20,7 @@ import picocli.CommandLine.ScopeType;
       ServersCommand.class,
       ProcessesCommand.class,
       NotesCommand.class,
+      RunsCommand.class,
       EventsCommand.class,
       LogsCommand.class,
       DrainCommand.class,
@@ -52,7 +53,8 @@ import picocli.CommandLine.ScopeType;
       ExitStatus.USAGE + ":wrong arguments, or a file that cannot be used",
       ExitStatus.UNREACHABLE + ":no server answers",
       ExitStatus.NOT_PERMITTED + ":the user is not logged in, or lacks the role",
-      ExitStatus.REFUSED + ":the cluster refused the action"
+      ExitStatus.REFUSED + ":the cluster refused the action",
+      ExitStatus.RUN_FAILED + ":the run that the command waited for has not succeeded"
     })
 public final class Main {
 

@@ -18,5 +18,8 @@ public final class ExitStatus {
   /** The state of the cluster does not allow the action, or the action failed. */
   public static final int REFUSED = 5;
 
+  /** The run of a note has failed, or was cancelled, skipped or missed. */
+  public static final int RUN_FAILED = 6;
+
   private ExitStatus() {}
 }

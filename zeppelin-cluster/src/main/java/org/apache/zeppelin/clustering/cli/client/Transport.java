@@ -43,8 +43,8 @@ final class Transport {
       throws IOException, InterruptedException, CommandException {
     HttpResponse<String> response = http(server, method, path, body, timeout);
     if (asksForLogin(response) && !login.user().isEmpty()) {
-      logIn(server);
-      return http(server, method, path, body, timeout);
+      HttpResponse<String> attempt = logIn(server);
+      return cannotCheck(attempt) ? attempt : http(server, method, path, body, timeout);
     }
     return response;
   }
@@ -71,7 +71,13 @@ final class Transport {
     return http.send(request.build(), BodyHandlers.ofString());
   }
 
-  private void logIn(URI server) throws IOException, InterruptedException, CommandException {
+  /** A server without a majority says nothing about the password. A later attempt can succeed. */
+  private static boolean cannotCheck(HttpResponse<String> login) {
+    return login.statusCode() >= 500;
+  }
+
+  private HttpResponse<String> logIn(URI server)
+      throws IOException, InterruptedException, CommandException {
     HttpRequest request =
         HttpRequest.newBuilder(api(server, "login"))
             .timeout(LOGIN_TIMEOUT)
@@ -81,12 +87,16 @@ final class Transport {
                     "userName=" + encode(login.user()) + "&password=" + encode(login.password())))
             .build();
     HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+    if (cannotCheck(response)) {
+      return response;
+    }
     cookie = cookies(response.headers().allValues("Set-Cookie"));
     if (response.statusCode() != 200 || cookie.isEmpty()) {
       throw new CommandException(
           ExitStatus.NOT_PERMITTED,
           server + " rejects the login of " + login.user() + ": check the file of --login");
     }
+    return response;
   }
 
   /**

@@ -85,7 +85,7 @@ public final class FakeServer implements AutoCloseable {
   private synchronized void handle(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().toString().replaceFirst("^/api/(cluster/)?", "");
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    if (path.equals("login")) {
+    if (path.equals("login") && !replies.containsKey("POST login")) {
       logIn(exchange, body);
       return;
     }

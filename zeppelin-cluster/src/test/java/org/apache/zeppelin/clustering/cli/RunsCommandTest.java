@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.apache.zeppelin.clustering.cli.client.FakeServer;
+import org.apache.zeppelin.clustering.cli.client.Json;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Runs the command {@code runs} with servers that have fixed answers. */
+public class RunsCommandTest {
+
+  private static final String RUN = "GET runs/A/r1";
+  private static final String FAILURE =
+      run("failed", ",\"failedParagraph\":\"p\",\"error\":\"no \\u001b[2J\\u009b \\n\\u00e4\"");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+  private FakeServer server;
+
+  @Before
+  public void start() throws Exception {
+    server = new FakeServer();
+  }
+
+  @After
+  public void stop() {
+    server.close();
+  }
+
+  private static String run(String outcome, String more) {
+    return "{\"id\":\"r1\",\"noteId\":\"A\",\"done\":1,\"paragraphs\":3,\"outcome\":\""
+        + outcome
+        + "\""
+        + more
+        + "}";
+  }
+
+  private int runs(String... arguments) {
+    out.getBuffer().setLength(0);
+    List<String> all = new ArrayList<>(List.of("runs", "--url", server.url()));
+    all.addAll(List.of(arguments));
+    return Main.commandLine(new FakeTicker())
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(err))
+        .execute(all.toArray(new String[0]));
+  }
+
+  private void assertPrinted(String... parts) {
+    String text = out.toString();
+    for (String part : parts) {
+      assertTrue(text, text.contains(part));
+    }
+    assertFalse(
+        text, text.lines().anyMatch(line -> line.chars().anyMatch(Character::isISOControl)));
+  }
+
+  @Test
+  public void listsShowTextsOfUsersAsText() {
+    String note =
+        "{\"id\":\"A\",\"path\":\"/a\\u001b[31m\",\"cron\":\"0 0 2 * * ?\",\"running\":[],"
+            + "\"outcomes\":[\"skipped\",\"failed\",\"succeeded\"],\"failure\":"
+            + FAILURE
+            + ",\"history\":["
+            + FAILURE
+            + "]}";
+    String list =
+        "{\"counts\":{\"all\":1,\"failed\":1,\"running\":0,\"scheduled\":1},\"notes\":["
+            + note
+            + "]}";
+    server.on("GET runs?only=failed", list).on("GET runs/A", note);
+    assertEquals(0, runs("--only", "failed"));
+    assertPrinted(" .FS ", "failed at paragraph 2 of 3: no", "1 note: 1 failed, 0 running, 1 sch");
+    assertEquals(0, runs("A"));
+    assertPrinted("/a [31m, schedule 0 0 2 * * ?", "failed at paragraph 2 of 3: no");
+    assertEquals(0, runs("--only", "failed", "--json"));
+    assertPrinted(Json.parse(list).toString());
+  }
+
+  @Test
+  public void theExitStatusOfWaitIsTheOutcome() {
+    server
+        .on("GET runs?path=/a%20%26b", "{\"notes\":[{\"id\":\"A\"}]}")
+        .on("POST runs/A", run("running", ""))
+        .on(RUN, run("running", ""))
+        .on(RUN, run("succeeded", ""))
+        .on(RUN, FAILURE)
+        .on(RUN, run("cancelled", ""));
+    assertEquals(0, runs("/a &b", "--start", "--wait", "--json"));
+    assertEquals(run("succeeded", ""), out.toString().strip());
+    assertTrue(err.toString(), err.toString().contains("running at paragraph 2 of 3"));
+    assertEquals(ExitStatus.RUN_FAILED, runs("A", "--start", "--wait"));
+    assertPrinted("Run r1 of note A: failed at paragraph 2 of 3: no");
+    assertEquals(ExitStatus.RUN_FAILED, runs("A", "--start", "--wait"));
+    assertEquals(0, runs("A", "--start"));
+  }
+
+  @Test
+  public void waitTakesTheLastRunIfNoneIsRunningButCancelDoesNot() {
+    server.on("GET runs/A", "{\"running\":[],\"history\":[" + FAILURE + "]}");
+    assertEquals(ExitStatus.RUN_FAILED, runs("A", "--wait"));
+    assertEquals(ExitStatus.REFUSED, runs("A", "--cancel"));
+    assertEquals(List.of("GET runs/A", "GET runs/A"), server.requests());
+  }
+
+  @Test
+  public void aRunThatWentOnAfterAnErrorDoesNotBlameItsLastParagraph() {
+    server.on(RUN, FAILURE.replace("\"done\":1", "\"done\":3"));
+    assertEquals(0, runs("A", "r1"));
+    assertPrinted("failed after an error in p: no");
+  }
+
+  @Test
+  public void cancelEndsTheRunningRun() {
+    server
+        .on("GET runs/A", "{\"running\":[" + run("running", "") + "]}")
+        .on("DELETE runs/A/r1", run("running", ""));
+    assertEquals(0, runs("A", "--cancel"));
+    assertPrinted("Run r1 of note A is being cancelled");
+  }
+
+  @Test
+  public void waitOutlastsALostServerAndALostMajority() {
+    server
+        .on("POST runs/A", run("running", ""))
+        .raw(RUN, 0, "")
+        .raw(RUN, 0, "")
+        .raw(RUN, 502, "<html>")
+        .on(RUN, 500, "SERVICE_UNAVAILABLE", "No majority", "null")
+        .on(RUN, run("succeeded", ",\"continued\":true"));
+    assertEquals(err.toString(), 0, runs("A", "--start", "--wait"));
+    assertPrinted("succeeded, continued on another server");
+    assertEquals(1, server.requests().stream().filter(one -> one.startsWith("POST")).count());
+  }
+
+  @Test
+  public void waitFollowsARunThatStartsAgain() {
+    server
+        .on("POST runs/A", run("running", ""))
+        .on(RUN, run("failed", ",\"nextAttempt\":\"r2\""))
+        .on("GET runs/A/r2", run("running", ",\"attempt\":2").replace("r1", "r2"))
+        .on("GET runs/A/r2", run("succeeded", ",\"attempt\":2").replace("r1", "r2"));
+    assertEquals(err.toString(), 0, runs("A", "--start", "--wait"));
+    assertPrinted("Run r2 of note A: succeeded, attempt 2");
+  }
+
+  @Test
+  public void anAdministratorWaitsAtServersThatHeHasNotNamed() throws Exception {
+    try (FakeServer other = new FakeServer().on(RUN, run("succeeded", ""))) {
+      server
+          .on("POST runs/A", run("running", ",\"server\":\"host1:6000\""))
+          .on("GET servers", "[{\"host\":\"127.0.0.1\",\"port\":" + other.port() + "}]")
+          .raw(RUN, 0, "");
+      assertEquals(err.toString(), 0, runs("A", "--start", "--wait", "--timeout", "2"));
+    }
+  }
+
+  /** A server that has just started, or has no majority, cannot check a login. */
+  @Test
+  public void waitOutlastsALoginThatCannotBeChecked() throws Exception {
+    Path login = Files.writeString(folder.newFile().toPath(), "ann:spring");
+    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    server
+        .on("POST runs/A", run("running", ""))
+        .raw(RUN, 302, "")
+        .raw("POST login", 503, "<html>")
+        .on(RUN, run("succeeded", ""));
+    int status = runs("A", "--start", "--wait", "--login", login.toString());
+    assertEquals(err.toString(), 0, status);
+  }
+
+  @Test
+  public void waitEndsAtItsLimitAndWhenTheRunIsGone() {
+    server.on(RUN, run("running", ""));
+    assertEquals(ExitStatus.PROBLEM, runs("A", "r1", "--wait", "--timeout", "1"));
+    assertTrue(err.toString(), err.toString().contains("'zeppelin-cluster runs A r1 --wait'"));
+    server.on(RUN, 404, "NOT_FOUND", "There is no note A", "null");
+    assertEquals(ExitStatus.REFUSED, runs("A", "r1", "--wait"));
+  }
+
+  @Test
+  public void wrongArgumentsSendNothing() {
+    assertEquals(ExitStatus.USAGE, runs("--wait"));
+    assertEquals(ExitStatus.USAGE, runs("", "--wait"));
+    assertEquals(ExitStatus.USAGE, runs("A", "", "--wait"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--start", "--cancel"));
+    assertEquals(ExitStatus.USAGE, runs("A", "r1", "--start"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--only", "failed"));
+    assertEquals(List.of(), server.requests());
+  }
+}
