@@ -4,12 +4,12 @@ import {h} from './dom.js';
 import {LoggedOut, Refused} from './api.js';
 
 /**
- * @param question title, lines, and optionally: content (elements), yes (text of the button), harm (true if
+ * @param question title, lines, and optionally: content (elements), yes and no (texts of the buttons), harm (true if
  *   it takes something from users), send (gets the fields of the form, does the action)
  * @param done called after the action
  * @return the dialog
  */
-export function ask({title, lines = [], content = [], yes, harm, send}, done = () => {}) {
+export function ask({title, lines = [], content = [], yes, no = yes ? 'Cancel' : 'Close', harm, send}, done = () => {}) {
   const problem = h('p', {class: 'problem', role: 'alert'});
   const confirm = yes && h('button', {class: `btn main ${harm ? 'harm' : ''}`}, yes);
   const dialog = h('dialog', {'aria-labelledby': 'question'},
@@ -19,7 +19,7 @@ export function ask({title, lines = [], content = [], yes, harm, send}, done = (
       content,
       problem,
       h('div', {class: 'end'},
-        h('button', {class: 'btn', type: 'button', onclick: () => dialog.close()}, yes ? 'Cancel' : 'Close'),
+        h('button', {class: 'btn', type: 'button', onclick: () => dialog.close()}, no),
         confirm)));
 
   async function submit(event) {

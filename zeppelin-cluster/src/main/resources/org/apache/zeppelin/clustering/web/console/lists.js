@@ -1,26 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tabs with processes, notes and events, their filter, and their length.
+// The tabs with processes, notes, runs and events, their filter, and their length.
 import {h} from './dom.js';
 import {events} from './events.js';
 import {icon} from './icons.js';
 import {notes} from './notes.js';
 import {processes, withoutWaiting} from './processes.js';
+import {runs} from './runs.js';
 
 const FIRST = 50;
 const MORE = 25;
 
 /** Keeps which list is open. Calls the function after each change by the user. */
 export function lists(changed) {
-  const state = {tab: 'processes', filter: '', open: null, length: FIRST};
+  // An alert or a bookmark can link to a tab, as in #runs.
+  const state = {tab: location.hash.slice(1) || 'processes', filter: '', open: null, length: FIRST};
+  const runList = runs(changed);
+  const refresh = () => runList.follow(state.tab === 'runs' ? {filter: state.filter, limit: state.length} : null);
   const set = change => {
     Object.assign(state, change);
     changed();
+    refresh();
   };
 
   function tab(id, label, all) {
-    const selected = state.tab === id;
+    const selected = (all.includes(state.tab) ? state.tab : all[0]) === id;
     const choose = to => {
       set({tab: to, length: FIRST});
+      history.replaceState(null, '', `#${to}`);
       document.getElementById(`tab-${to}`).focus();
     };
     const onkeydown = event => {
@@ -42,6 +48,7 @@ export function lists(changed) {
       processes: [h('span', {class: 'wide-only'}, 'Interpreter '), 'processes ', h('b', null, withoutWaiting(status).length),
         waiting > 0 && [icon('wait', 'warning'), h('span', {class: 'sr'}, `, waiting starts: ${waiting}`)]],
       notes: ['Open notes ', h('b', null, status.notes.length)],
+      runs: runList.label(),
       ...status.events && {events: 'Events'}
     };
     const all = Object.keys(labels);
@@ -65,8 +72,8 @@ export function lists(changed) {
         h('input', {class: 'field', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter this list',
           oninput: event => set({filter: event.target.value, length: FIRST})})),
       h('div', {id: 'list', role: 'tabpanel', 'aria-labelledby': `tab-${current}`},
-        h('div', {id: `list-${current}`}, {processes, notes, events}[current](details))));
+        h('div', {id: `list-${current}`}, {processes, notes, runs: runList.show, events}[current](details))));
   }
 
-  return {show, open: () => state.tab === 'processes' && state.open};
+  return {show, refresh, open: () => state.tab === 'processes' && state.open};
 }

@@ -48,6 +48,7 @@ async function refresh() {
   asked = null;
   timer = setTimeout(refresh, INTERVAL_MILLIS);
   render();
+  below.refresh();
 }
 
 function notice({notice: message, admin}, ask, mayAct) {
@@ -66,7 +67,7 @@ function top(view, all) {
     health(all),
     status && notice(status, ask, mayAct),
     status && !status.admin && problem !== 'logged out' && h('p', {class: 'quiet'},
-      `You see your own processes, and the open notes that you may read. Users with the role ${status.adminRole} see and change the whole cluster.`));
+      `You see your own processes, and the open notes and runs that you may read. Users with the role ${status.adminRole} see and change the whole cluster.`));
 }
 
 function render() {
@@ -80,8 +81,8 @@ function render() {
   const names = serverNames(visible && status.servers || []);
   const ask = visible ? questions(status, names, refresh) : {};
   // Without a majority nothing can be changed.
-  const mayAct = Boolean(visible && status.admin && status.majority && !problem && !silent);
-  const view = {status, names, ask, mayAct};
+  const works = Boolean(visible && status.majority && !problem && !silent);
+  const view = {status, names, ask, works, mayAct: works && status.admin};
   show(page,
     bar(visible ? status.user : ''),
     h('main', null,

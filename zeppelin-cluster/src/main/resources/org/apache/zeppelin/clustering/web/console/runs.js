@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tab "Runs". There can be thousands of schedules, so the server filters, sorts and cuts the list.
+import {h} from './dom.js';
+import {LoggedOut, Refused, call, path} from './api.js';
+import {ROOT, folder, name, noteLink} from './bar.js';
+import {ask} from './dialogs.js';
+import {icon} from './icons.js';
+import {action, cell, head, row, table} from './table.js';
+import {age, ago, count, duration, list, since, untilThen} from './words.js';
+
+const COLUMNS = ['Note', 'Next run', 'Last runs', 'State', ''];
+const KINDS = {all: 'All', failed: 'Failed', running: 'Running', scheduled: 'Scheduled'};
+const OUTCOMES = {
+  running: ['Running', 'run', 'info'],
+  succeeded: ['Succeeded', 'ok', 'ok'],
+  failed: ['Failed', 'error', 'error'],
+  missed: ['Missed', 'warning', 'warning'],
+  skipped: ['Skipped', 'skip', 'idle'],
+  cancelled: ['Cancelled', 'stop', 'idle']
+};
+const TRIGGERS = {schedule: 'Schedule', browser: 'Run all', rest: 'REST API', paragraph: 'z.runNote', cluster: 'Run now'};
+/** While another tab is open, only the label needs data. */
+const LABEL_MILLIS = 30_000;
+
+const mark = outcome => icon(...OUTCOMES[outcome].slice(1));
+
+const clock = time => time && h('time', {datetime: time},
+  new Date(time).toLocaleString([], {month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit'}));
+
+function outcome(run) {
+  const place = `paragraph ${Math.min(run.done + 1, run.paragraphs)} of ${run.paragraphs}`;
+  const link = `${ROOT}#/notebook/${encodeURIComponent(run.noteId)}?paragraph=${encodeURIComponent(run.failedParagraph)}`;
+  return [
+    h('b', null, OUTCOMES[run.outcome][0]),
+    run.outcome === 'running' && run.paragraphs > 0 && ` ${place}`,
+    // Some runs go on after an error.
+    run.failedParagraph && (run.outcome === 'failed' && run.done < run.paragraphs
+      ? [' at ', h('a', {href: link}, place)]
+      : [' after ', h('a', {href: link}, 'an error')]),
+    run.continued && h('span', {class: 'tag'}, 'continued on another server'),
+    run.attempt > 1 && h('span', {class: 'tag'}, `attempt ${run.attempt}`)
+  ];
+}
+
+const reason = run => run.error && h('p', {class: 'reason', title: run.error}, run.error);
+
+function state(run) {
+  const running = run.outcome === 'running';
+  return h('div', {class: 'state'}, mark(run.outcome), h('div', null,
+    outcome(run), ' ', h('small', null, running ? ['for ', since(run.start)] : ago(run.end)),
+    running && h('progress', {max: run.paragraphs || 1, value: run.done, 'aria-label': 'Paragraphs that are done'}),
+    reason(run)));
+}
+
+/** The newest is on the right, as in a chart. */
+function marks({outcomes}) {
+  const words = `Last runs, the newest first: ${outcomes.join(', ')}`;
+  return outcomes.length > 0 && h('span', {class: 'marks', role: 'img', 'aria-label': words, title: words},
+    [...outcomes].reverse().map(mark));
+}
+
+const next = note => !note.cron ? h('small', null, 'No schedule') : [
+  note.next ? [clock(note.next), ' ', h('small', null, `in ${duration(untilThen(note.next))}`)] : 'Never',
+  h('small', {class: 'cron'}, note.cron)];
+
+function history(note, {status, names}) {
+  const runs = [...note.running, ...note.history];
+  const seconds = run => Math.max(0, run.end ? (Date.parse(run.end) - Date.parse(run.start)) / 1000 : age(run.start));
+  return runs.length === 0 ? 'The note has no runs yet.' : table('history',
+    ['Due', 'Start', 'Duration', 'Started by', ...status.admin ? ['Server'] : [], 'Outcome'],
+    runs.map(run => row(`run ${run.id}`, null,
+      head(clock(run.due)),
+      cell('start', run.start && new Date(run.start).toLocaleTimeString()),
+      cell('duration', run.start && duration(seconds(run))),
+      cell('by', TRIGGERS[run.trigger], run.user && [' ', h('small', null, 'as ', h('bdi', null, run.user))]),
+      status.admin && cell('place', list([run.server, ...run.continuedOn].map(names), 'then')),
+      cell('result', h('div', {class: 'state'}, mark(run.outcome), h('div', null, outcome(run), reason(run)))))));
+}
+
+/** Keeps the answer of the server for the tab. Calls the function when there is something new to show. */
+export function runs(changed) {
+  const chosen = {only: 'all', open: null};
+  let answer = null;
+  let detail = null;
+  let problem = null;
+  let selection = null;
+  let loading = false;
+  let again = false;
+  let loaded = -Infinity;
+
+  /** @param wanted filter and limit of the list; null while another tab is open */
+  function follow(wanted) {
+    selection = wanted;
+    if (wanted || performance.now() - loaded > LABEL_MILLIS) {
+      load();
+    }
+  }
+
+  /** One request at a time, so that an old answer never replaces a newer one. */
+  async function load() {
+    again = loading;
+    if (loading) {
+      return;
+    }
+    loading = true;
+    const {only, open} = chosen;
+    const rows = selection !== null;
+    try {
+      const query = new URLSearchParams({...selection || {limit: 0}, ...only !== 'all' && {only}});
+      const {body} = await call('GET', `runs?${query}`);
+      const shown = body.notes.some(note => note.id === open);
+      detail = shown ? (await call('GET', path('runs', open))).body : null;
+      answer = {...body, rows};
+      problem = null;
+      loaded = performance.now();
+    } catch (error) {
+      problem = error instanceof LoggedOut ? 'You are not logged in.' : error instanceof Refused ? error.message : 'The server does not answer.';
+    }
+    loading = false;
+    changed();
+    if (again) {
+      load();
+    }
+  }
+
+  function choose(change) {
+    Object.assign(chosen, change);
+    changed();
+    load();
+  }
+
+  const start = (note, user) => ask({
+    title: `Run ${name(note)} now?`,
+    lines: [`All paragraphs run as ${user}, and replace their results.`, note.cron && 'If the schedule is due meanwhile, that run is skipped.'],
+    yes: 'Run the note', send: () => call('POST', path('runs', note.id))
+  }, load);
+
+  const cancel = (note, run) => ask({
+    title: `Cancel the run of ${name(note)}?`,
+    lines: [`It runs as ${run.user}, and has done ${run.done} of ${count(run.paragraphs, 'paragraph')}.`,
+      'The running paragraph is cancelled, and the later ones do not run.'],
+    yes: 'Cancel the run', no: 'Let it run', harm: true, send: () => call('DELETE', path('runs', note.id, run.id))
+  }, load);
+
+  function noteRows(note, view) {
+    const open = chosen.open === note.id;
+    const states = [...note.running, note.failure || note.running.length === 0 && note.last].filter(Boolean);
+    return [
+      row(`runs ${note.id}`, null,
+        head(h('div', {class: 'which'},
+          h('button', {class: 'open', 'aria-expanded': String(open), 'aria-label': `History of ${name(note)}`,
+            onclick: () => choose({open: open ? null : note.id})}, icon('next')),
+          h('div', null, noteLink(note), h('small', null, folder(note))))),
+        cell('next', next(note)),
+        cell('last', marks(note)),
+        cell('now', states.length > 0 ? states.map(state) : h('small', null, 'No run yet')),
+        cell('acts', note.mayRun && view.works && !problem && (note.running.length > 0
+          ? action('Cancel', () => cancel(note, note.running[0]))
+          : action('Run now', () => start(note, view.status.user))))),
+      open && detail && detail.id === note.id && row(`history ${note.id}`, 'detail',
+        h('td', {role: 'cell', colspan: COLUMNS.length}, history(detail, view)))
+    ];
+  }
+
+  function show(view) {
+    const rows = answer && answer.rows;
+    return [
+      problem && h('p', {class: 'more stale', role: 'alert'}, icon('warning', 'warning'),
+        `${rows ? 'This list is out of date' : 'The runs cannot be shown'}: ${problem}`),
+      answer && h('div', {id: 'kinds', class: 'kinds', role: 'group', 'aria-label': 'Notes to show'},
+        Object.entries(KINDS).map(([only, text]) =>
+          h('button', {class: 'btn', 'aria-pressed': String(chosen.only === only), onclick: () => choose({only})},
+            `${text} `, h('b', null, answer.counts[only])))),
+      rows && h('div', {id: 'run-list'},
+        table('runs', COLUMNS, answer.notes.map(note => noteRows(note, view))),
+        view.rest({length: answer.matching}, answer.counts.all > 0 ? 'There is no such note.' : 'No note has a schedule or has run as a whole.'))
+    ];
+  }
+
+  const label = () => ['Runs', answer && answer.counts.failed > 0 &&
+    [icon('error', 'error'), h('span', {class: 'sr'}, ', failed:'), ' ', h('b', null, answer.counts.failed)]];
+
+  return {follow, label, show};
+}
