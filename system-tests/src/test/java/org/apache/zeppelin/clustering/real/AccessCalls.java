@@ -213,7 +213,7 @@ final class AccessCalls {
         expect(AccessRole.ADMINISTRATOR, method, path, 200);
       }
     }
-    for (String path : List.of("/cluster/notes", "/cluster/processes")) {
+    for (String path : List.of("/cluster/notes", "/cluster/processes", "/cluster/runs")) {
       visit("GET", path, null);
       if (expect(AccessRole.STRANGER, "GET", path, 200).contains(note.id)) {
         wrong.add(path + " reveals the note");

@@ -70,7 +70,7 @@ final class CommandLine {
     return cluster.execute(command);
   }
 
-  private static List<String> command(String... arguments) {
+  static List<String> command(String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(RealCluster.FAST_START.split(" ")));

@@ -24,7 +24,7 @@ public class ConsoleIT {
       "return [...document.querySelectorAll('button')].map(button => button.textContent).join()";
 
   /** Buttons of an open question come first. */
-  private static final String PRESS =
+  static final String PRESS =
       "const button = [...(document.querySelector('dialog') || document).querySelectorAll('button')]"
           + ".find(one => one.textContent.startsWith(arguments[0]));"
           + " if (button) button.click(); return String(Boolean(button))";
