@@ -32,8 +32,8 @@ import org.apache.zeppelin.clustering.runs.report.RunJson;
 /**
  * Answers the calls below {@code /api/cluster/runs}. Thread safe; methods block.
  *
- * <p>The permissions of a note decide who sees, starts and cancels its runs. Administrators see all
- * runs, as they see all open notes, but errors only of notes that they may read.
+ * <p>The permissions of a note decide who sees, starts and cancels its runs. Only
+ * administrators see the servers of a run.
  */
 public final class RunRequests {
 
@@ -181,7 +181,7 @@ public final class RunRequests {
     }
 
     private boolean sees(String noteId) {
-      return (admin || readable.contains(noteId)) && paths.apply(noteId).isPresent();
+      return readable.contains(noteId) && paths.apply(noteId).isPresent();
     }
 
     Outcome list(String query) throws IOException {
@@ -318,7 +318,7 @@ public final class RunRequests {
     }
 
     private JsonObject json(Run run) {
-      return RunJson.of(run, admin, readable.contains(run.noteId()));
+      return RunJson.of(run, admin);
     }
 
     private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {

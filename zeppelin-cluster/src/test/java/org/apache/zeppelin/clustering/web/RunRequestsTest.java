@@ -30,7 +30,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.junit.Test;
 
-/** Ann may run all notes. Bob may read those whose ids begin with "R". Root is an administrator. */
+/** Ann may run all notes. All may read those whose ids begin with "R". Root is an administrator. */
 public class RunRequestsTest {
 
   private final FakeRuns runs = new FakeRuns();
@@ -62,7 +62,7 @@ public class RunRequestsTest {
         .filter(
             id ->
                 names.contains("ann")
-                    || names.contains("readers") && right == Right.READ && id.startsWith("R"))
+                    || right == Right.READ && id.startsWith("R"))
         .collect(Collectors.toList());
   }
 
@@ -168,12 +168,15 @@ public class RunRequestsTest {
   }
 
   @Test
-  public void administratorsSeeAllRunsButNoErrorOfAPrivateNote() {
+  public void administratorsSeeServersButNoRunOfAPrivateNote() {
     String error = "<b>\"salary\"</b> \\ \u001b";
     runs.end(runs.next(note("secret")).outcome(FAILED).error(error));
-    for (String request : List.of("GET runs", "GET runs/secret", "GET runs/secret/r1")) {
+    runs.end(runs.next(note("R1")).outcome(FAILED));
+    expect(404, "root", "GET runs/secret");
+    expect(404, "root", "GET runs/secret/r1");
+    for (String request : List.of("GET runs", "GET runs/R1")) {
       String answer = expect(200, "root", request);
-      assertTrue(answer, answer.contains("host1:6000") && !answer.contains("salary"));
+      assertTrue(answer, answer.contains("host1:6000") && !answer.contains("secret"));
     }
     assertEquals(error, body("ann", "GET runs/secret/r1").get("error").getAsString());
   }

@@ -14,9 +14,8 @@ public final class RunJson {
 
   /**
    * @param servers false to leave out the addresses of servers
-   * @param error false to leave out the error, which is content of the note
    */
-  public static JsonObject of(Run run, boolean servers, boolean error) {
+  public static JsonObject of(Run run, boolean servers) {
     JsonObject json = new JsonObject();
     json.addProperty("id", run.id());
     json.addProperty("noteId", run.noteId());
@@ -31,9 +30,7 @@ public final class RunJson {
     json.addProperty("attempt", run.attempt());
     json.addProperty("continued", !run.continuedOn().isEmpty());
     addText(json, "failedParagraph", run.failedParagraph());
-    if (error) {
-      addText(json, "error", run.error());
-    }
+    addText(json, "error", run.error());
     if (servers) {
       addText(json, "server", run.server());
       JsonArray continued = new JsonArray();

@@ -114,7 +114,7 @@ public final class Webhook implements AutoCloseable {
   }
 
   private int post(Run run) throws IOException, InterruptedException {
-    JsonObject json = RunJson.of(run, true, true);
+    JsonObject json = RunJson.of(run, true);
     json.addProperty("cluster", cluster);
     paths.apply(run.noteId()).ifPresent(path -> json.addProperty("path", path));
     HttpRequest.Builder request =
