@@ -21,6 +21,7 @@ final class SampleCommand {
     BIND("NAME", "VALUE"),
     BINDALL("NAME", "VALUE"),
     BOUND("NAME"),
+    CLEAR(),
     CONFIGURATION("NAME"),
     ECHO("TEXT"),
     EXIT("CODE"),
@@ -39,8 +40,10 @@ final class SampleCommand {
     STDERR("TEXT"),
     STREAM("N", "MILLIS"),
     THROW("TEXT"),
+    TICK("MILLIS", "FILE"),
     TICKET(),
     URL("ADDRESS"),
+    WAIT("FILE"),
     WRITE("NOTE", "PARAGRAPH", "TEXT");
 
     private final List<String> parameters;

@@ -153,6 +153,9 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case BOUND:
           return print(bound(command.text(0)));
+        case CLEAR:
+          context.out.clear();
+          return true;
         case CONFIGURATION:
           return print(configuration(command.text(0)));
         case ECHO:
@@ -211,11 +214,15 @@ public final class SampleInterpreter extends Interpreter {
           return stream(command.number(0), command.number(1));
         case THROW:
           throw new InterpreterException(command.text(0));
+        case TICK:
+          return tick(command.number(0), Path.of(command.text(1)));
         case TICKET:
           return print(ticket(context.getAuthenticationInfo()));
         case URL:
           context.getIntpEventClient().sendWebUrlInfo(command.text(0));
           return true;
+        case WAIT:
+          return waitFor(Path.of(command.text(0)));
         case WRITE:
           OutputUpdateAllEvent output =
               new OutputUpdateAllEvent(
@@ -308,6 +315,26 @@ public final class SampleInterpreter extends Interpreter {
       for (int i = 1; i <= lines; i++) {
         print("line " + i);
         if (!pause(millis)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    /** Prints numbered lines until the file exists. */
+    private boolean tick(int millis, Path file) throws IOException, InterruptedException {
+      for (int i = 1; !Files.exists(file); i++) {
+        print("line " + i);
+        if (!pause(millis)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private boolean waitFor(Path file) throws InterruptedException {
+      while (!Files.exists(file)) {
+        if (!pause(10)) {
           return false;
         }
       }
