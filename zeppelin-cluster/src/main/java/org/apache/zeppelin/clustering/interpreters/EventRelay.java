@@ -58,6 +58,11 @@ public final class EventRelay {
     this.callTimeoutMillis = callTimeoutMillis;
   }
 
+  /** Returns the id of the server that has forwarded the call. */
+  public static String serverOf(EventCall call) {
+    return call.getSender().split("/", 2)[0];
+  }
+
   /**
    * Delivers the call and returns the answer. Retries while the server is a member.
    *

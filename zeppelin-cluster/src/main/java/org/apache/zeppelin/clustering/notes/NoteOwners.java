@@ -222,7 +222,7 @@ public final class NoteOwners implements AutoCloseable {
   }
 
   /** Like {@link #owns}, but waits if this server's lease has lapsed and can be renewed. */
-  private boolean ownsRenewed(String noteId) {
+  public boolean ownsRenewed(String noteId) {
     if (owns(noteId) || claims.get(noteId).isEmpty()) {
       return owns(noteId);
     }

@@ -175,7 +175,8 @@ final class ClusterMember implements FileImport.Member {
             openNotes.requests(),
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
             subscriptions,
-            saves);
+            saves,
+            interpreters.live()::opened);
     this.access =
         new MemberAccess(
             services,

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterCloser;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessProvider;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
@@ -37,6 +38,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
 
@@ -50,6 +52,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final SettingsOfMember settings;
   private final AngularVariables variables;
   private final SharedValues values;
+  private final LiveOutput live;
   private final EventGateway events;
   private final InterpreterProcessProvider provider;
   private final UnsentRuns unsent;
@@ -109,6 +112,16 @@ final class MemberInterpreters implements AutoCloseable {
     this.values =
         new SharedValues(
             cluster.processes(), services.connector(), configured.valuesTimeoutMillis());
+    this.live =
+        new LiveOutput(
+            cluster.runs(),
+            processes::resendOutput,
+            this::output,
+            noteId -> owners.get().ownsRenewed(noteId),
+            configured
+                .zeppelin()
+                .getBoolean(ConfVars.ZEPPELIN_WEBSOCKET_PARAGRAPH_STATUS_PROGRESS));
+    services.metadata().watch(live);
     this.events =
         new EventGateway(
             cluster,
@@ -129,6 +142,7 @@ final class MemberInterpreters implements AutoCloseable {
                 System::nanoTime),
             values,
             variables,
+            live,
             (noteId, certain) -> owners.get().otherOwner(noteId, certain));
     this.provider =
         new InterpreterProcessProvider(
@@ -138,6 +152,7 @@ final class MemberInterpreters implements AutoCloseable {
             inPlace,
             gateways.paragraph(),
             variables,
+            live,
             zeppelin,
             services.connector());
     this.unsent =
@@ -180,6 +195,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   AngularVariables variables() {
     return variables;
+  }
+
+  LiveOutput live() {
+    return live;
   }
 
   EventGateway events() {

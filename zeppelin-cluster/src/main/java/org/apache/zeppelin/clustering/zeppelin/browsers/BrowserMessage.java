@@ -115,6 +115,18 @@ public final class BrowserMessage {
     return message("NOTICE", data).toString();
   }
 
+  /** Creates a message that sets one message in the output of a running paragraph. */
+  public static String output(
+      String noteId, String paragraphId, int index, String type, String text) {
+    JsonObject data = new JsonObject();
+    data.addProperty("noteId", noteId);
+    data.addProperty("paragraphId", paragraphId);
+    data.addProperty("index", index);
+    data.addProperty("type", type);
+    data.addProperty("data", text);
+    return message("PARAGRAPH_UPDATE_OUTPUT", data).toString();
+  }
+
   /** Creates a request to open a note. */
   static String getNote(String noteId, String user, String ticket) {
     JsonObject data = new JsonObject();

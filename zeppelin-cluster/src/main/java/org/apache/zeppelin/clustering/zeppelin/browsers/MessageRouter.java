@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -35,10 +36,12 @@ public final class MessageRouter {
   private final MessageGate gate;
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
+  private final Consumer<NotebookSocket> opened;
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
    *     accepts, or empty
+   * @param opened called when Zeppelin has answered a request to open a note
    */
   public MessageRouter(
       ZeppelinConfiguration configuration,
@@ -47,7 +50,8 @@ public final class MessageRouter {
       UserRequests requests,
       MessageGate gate,
       Subscriptions subscriptions,
-      RequestSaves saves) {
+      RequestSaves saves,
+      Consumer<NotebookSocket> opened) {
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
@@ -55,6 +59,7 @@ public final class MessageRouter {
     this.gate = gate;
     this.subscriptions = subscriptions;
     this.saves = saves;
+    this.opened = opened;
   }
 
   /**
@@ -226,6 +231,12 @@ public final class MessageRouter {
       save(socket);
     } finally {
       release(socket, text);
+    }
+    if (socket != null
+        && Operation.of(BrowserMessage.operationOf(text))
+            .filter(Operation::opensNote)
+            .isPresent()) {
+      opened.accept(socket);
     }
   }
 

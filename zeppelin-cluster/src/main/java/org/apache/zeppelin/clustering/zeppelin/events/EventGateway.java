@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.EventRelay;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGuard.Verdict;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
@@ -39,12 +41,16 @@ public final class EventGateway {
   private static final Set<String> OF_OWNER =
       Set.of("runParagraphs", "getParagraphList", "updateParagraphConfig");
 
+  /** In place of the id of another server, for a call that was not forwarded. */
+  private static final String HERE = "";
+
   private final InterpreterCluster cluster;
   private final EventCalls calls;
   private final RemoteInterpreterEventServer eventServer;
   private final EventGuard guard;
   private final SharedValues values;
   private final AngularVariables variables;
+  private final LiveOutput output;
   private final Owners owners;
   private final ThreadLocal<Relayed> relayed = new ThreadLocal<>();
 
@@ -54,6 +60,7 @@ public final class EventGateway {
       EventGuard guard,
       SharedValues values,
       AngularVariables variables,
+      LiveOutput output,
       Owners owners) {
     this.cluster = cluster;
     this.calls = new EventCalls(cluster);
@@ -61,6 +68,7 @@ public final class EventGateway {
     this.guard = guard;
     this.values = values;
     this.variables = variables;
+    this.output = output;
     this.owners = owners;
   }
 
@@ -78,12 +86,15 @@ public final class EventGateway {
   /** Information from another server about a call that it has forwarded. */
   private static final class Relayed {
     private final Optional<EventCaller> unchecked;
+    private final String server;
 
     /**
      * @param callers groups that can be the caller; empty when the other server has already checked
      *     the call
+     * @param server id of the other server
      */
-    private Relayed(Set<String> callers) {
+    private Relayed(Set<String> callers, String server) {
+      this.server = server;
       this.unchecked =
           callers.isEmpty() ? Optional.empty() : Optional.of(EventCaller.possibly(callers));
     }
@@ -192,6 +203,9 @@ public final class EventGateway {
       // The stop has closed the group. Zeppelin would cancel runs that wait for the next process.
       return new Object[] {null};
     }
+    if (output.handle(arguments[0], relayed.get() == null ? HERE : relayed.get().server)) {
+      return new Object[] {null};
+    }
     if (method.equals(WEB_URL)) {
       webUrl((WebUrlInfo) arguments[0], method, arguments);
     }
@@ -220,7 +234,7 @@ public final class EventGateway {
       return null;
     }
     Relayed before = relayed.get();
-    relayed.set(new Relayed(Set.of()));
+    relayed.set(new Relayed(Set.of(), HERE));
     try {
       eventServer.addAngularObject((String) arguments[0], (String) arguments[1]);
       return new Object[] {null};
@@ -291,7 +305,8 @@ public final class EventGateway {
    * answer.
    */
   public byte[] receive(EventCall call) {
-    relayed.set(new Relayed(call.isSetUnchecked() ? call.getUnchecked() : Set.of()));
+    Set<String> unchecked = call.isSetUnchecked() ? call.getUnchecked() : Set.of();
+    relayed.set(new Relayed(unchecked, EventRelay.serverOf(call)));
     try {
       return EventCalls.handle(eventServer, call.getMessage());
     } finally {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -24,6 +25,7 @@ import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
+import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 import org.apache.zeppelin.helium.HeliumType;
 import org.apache.zeppelin.interpreter.thrift.RemoteApplicationResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
@@ -40,7 +42,7 @@ public final class FormerProcesses {
   private static final long END_MILLIS = 5_000;
   private static final long PROBE_PAUSE_MILLIS = 250;
 
-  /** Id and name under which a process loads {@link ReconnectedProcess} as a Helium application. */
+  /** Id and name under which a process loads a class of this module as a Helium application. */
   private static final String APPLICATION = "zeppelin-cluster";
 
   private final ProcessIdentity identity;
@@ -173,38 +175,63 @@ public final class FormerProcesses {
     }
   }
 
-  /**
-   * Loads {@link ReconnectedProcess} in the process, from this module's jar on the process's
-   * machine.
-   */
   private void keepValues(ProcessEntry process, RemoteInterpreterService.Client client) {
+    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", "");
+    if (!failures.isEmpty()) {
+      LOGGER.warn(
+          "Shared values of a process lost process={}: the process cannot load the module ({})."
+              + " Install the module under the same path on all machines",
+          process.getInterpreterGroupId(),
+          failures);
+    }
+  }
+
+  /**
+   * Makes the process send the whole output of a running paragraph as an event.
+   *
+   * @return the reason for each jar that the process cannot load; empty after a success
+   */
+  Map<String, String> resendOutput(
+      RemoteInterpreterService.Client client, String noteId, String paragraphId) {
+    // A process does not load an id that is loaded, and requests can overlap.
+    String id = APPLICATION + "-" + UUID.randomUUID();
+    return load(client, ResentOutput.class, id, noteId, paragraphId);
+  }
+
+  /**
+   * Loads a Helium application in the process, from this module's jar on the process's machine.
+   *
+   * @return the reason for each jar that was tried; empty after a success
+   */
+  private Map<String, String> load(
+      RemoteInterpreterService.Client client,
+      Class<?> type,
+      String id,
+      String noteId,
+      String paragraphId) {
     Map<String, String> failures = new LinkedHashMap<>();
     for (String module : modules()) {
       try {
         RemoteApplicationResult result =
-            client.loadApplication(APPLICATION, application(module), "", "");
+            client.loadApplication(id, application(module, type), noteId, paragraphId);
         if (result.isSuccess()) {
-          client.unloadApplication(APPLICATION);
-          return;
+          client.unloadApplication(id);
+          return Map.of();
         }
         failures.put(module, result.getMsg());
       } catch (TException e) {
         failures.put(module, e.toString());
       }
     }
-    LOGGER.warn(
-        "Shared values of a process lost process={}: the process cannot load the module ({})."
-            + " Install the module under the same path on all machines",
-        process.getInterpreterGroupId(),
-        failures);
+    return failures;
   }
 
-  private static String application(String module) {
+  private static String application(String module, Class<?> type) {
     JsonObject application = new JsonObject();
     application.addProperty("type", HeliumType.APPLICATION.name());
     application.addProperty("name", APPLICATION);
     application.addProperty("artifact", module);
-    application.addProperty("className", ReconnectedProcess.class.getName());
+    application.addProperty("className", type.getName());
     return application.toString();
   }
 

@@ -44,6 +44,7 @@ public final class InterpreterProcessProvider {
   private final AttachedProcesses inPlace;
   private final CurrentParagraph paragraph;
   private final AngularVariables variables;
+  private final LiveOutput output;
   private final ProcessClients clients;
 
   public InterpreterProcessProvider(
@@ -53,6 +54,7 @@ public final class InterpreterProcessProvider {
       AttachedProcesses inPlace,
       CurrentParagraph paragraph,
       AngularVariables variables,
+      LiveOutput output,
       ZeppelinRelease zeppelin,
       Optional<ProcessConnector> connector) {
     this.cluster = cluster;
@@ -60,6 +62,7 @@ public final class InterpreterProcessProvider {
     this.inPlace = inPlace;
     this.paragraph = paragraph;
     this.variables = variables;
+    this.output = output;
     this.clients = new ProcessClients(settings, zeppelin, connector);
   }
 
@@ -248,18 +251,25 @@ public final class InterpreterProcessProvider {
       // Zeppelin cannot cancel a run that waits for the start of its process.
       throw new InterpreterException("The run was cancelled before it began");
     }
+    boolean started = false;
     try {
       processOf(interpreter.getOrCreateInterpreterProcess(), place).ifPresent(paragraph::reaches);
       if (place.isEmpty()) {
         return false;
       }
-      cluster
-          .runs()
-          .started(
-              place.get().process(), context.getNoteId(), context.getParagraphId(), user(context));
+      RunningProcess process = place.get().process();
+      if (paragraph.running() != null) {
+        output.begin(paragraph.running(), process, user(context), paragraph.recovering());
+      }
+      cluster.runs().started(process, context.getNoteId(), context.getParagraphId(), user(context));
+      started = true;
       return true;
     } catch (IOException e) {
       throw new InterpreterException(e.getMessage(), e);
+    } finally {
+      if (!started) {
+        output.end();
+      }
     }
   }
 
@@ -271,5 +281,6 @@ public final class InterpreterProcessProvider {
   /** Removes the registration of the run. Call it on the same thread as {@link #running}. */
   public void ran() {
     cluster.runs().ended();
+    output.end();
   }
 }

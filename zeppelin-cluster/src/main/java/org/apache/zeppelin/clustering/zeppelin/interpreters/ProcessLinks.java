@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
-import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
 /** Creates the objects through which this server manages processes that it did not start. */
 @TouchesZeppelin("manage a process that this server did not start")
@@ -33,7 +32,7 @@ public final class ProcessLinks {
   /**
    * @param owned true when {@code stop()} must end the process
    */
-  RemoteInterpreterProcess to(
+  UnownedProcess to(
       String settingName, String interpreterGroupId, String host, int port, boolean owned) {
     return new UnownedProcess(
         ProcessCalls.to(connector, interpreterGroupId, host, port, CONNECTIONS),

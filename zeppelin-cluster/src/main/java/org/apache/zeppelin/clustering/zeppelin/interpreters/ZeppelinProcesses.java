@@ -158,6 +158,26 @@ public final class ZeppelinProcesses implements LocalInterpreters {
         System::nanoTime);
   }
 
+  /** See {@link LiveOutput.Request}. Has its own connection, because it can wait for long. */
+  public void resendOutput(RunningProcess process, String noteId, String paragraphId)
+      throws IOException {
+    String group = process.interpreterGroupId();
+    UnownedProcess link = links.to(group, group, process.host(), process.port(), false);
+    try {
+      Map<String, String> failures =
+          link.callRemoteFunction(client -> former.resendOutput(client, noteId, paragraphId));
+      if (!failures.isEmpty()) {
+        throw new IOException(
+            "the process cannot load the module ("
+                + failures
+                + "). Install the module under the same path on all machines");
+      }
+    } finally {
+      disconnect.accept(link);
+      link.hangUp();
+    }
+  }
+
   private void discard(ManagedInterpreterGroup group, Set<Long> older) {
     RemoteInterpreterProcess failed = group.getRemoteInterpreterProcess();
     settings.removeInterpreterGroup(group.getId());

@@ -2,7 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 /**
- * Methods of Zeppelin's server class in interpreter processes. They are the same in all releases.
+ * Members of Zeppelin that the module uses inside interpreter processes. They are the same in all
+ * releases.
  */
 final class ProcessServer {
 
@@ -13,7 +14,24 @@ final class ProcessServer {
   static final NamedMember POOL = member("getResourcePool");
   static final NamedMember CLIENT = member("getIntpEventClient");
 
+  static final String RESEND = "have a process send the output of a running paragraph again";
+  static final String JOB = TYPE + "$InterpretJob";
+  static final NamedMember MESSAGES =
+      NamedMember.field(
+          RESEND, "org.apache.zeppelin.interpreter.InterpreterOutput", "resultMessageOutputs");
+  static final NamedMember PARTS =
+      NamedMember.field(
+          RESEND, "org.apache.zeppelin.interpreter.InterpreterResultMessageOutput", "outList");
+
   private ProcessServer() {}
+
+  /** Returns the thread that is Zeppelin's server for calls to this process. */
+  static Thread find() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getClass().getName().equals(TYPE))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("This JVM is not an interpreter process"));
+  }
 
   private static NamedMember member(String name) {
     return new NamedMember(

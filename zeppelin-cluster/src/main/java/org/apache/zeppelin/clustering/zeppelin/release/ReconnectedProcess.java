@@ -32,19 +32,11 @@ public final class ReconnectedProcess extends Application {
    */
   public ReconnectedProcess(ApplicationContext context) throws InvocationTargetException {
     super(context);
-    Thread server = server();
+    Thread server = ProcessServer.find();
     complete(
         (InterpreterGroup) ProcessServer.GROUP.call(server),
         (DistributedResourcePool) ProcessServer.POOL.call(server),
         (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server));
-  }
-
-  /** Returns the thread that is Zeppelin's server for calls to this process. */
-  private static Thread server() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getClass().getName().equals(ProcessServer.TYPE))
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("This JVM is not an interpreter process"));
   }
 
   private static void complete(

@@ -160,6 +160,8 @@ final class Release010 implements ZeppelinRelease {
         TicketEntries.NEW,
         ProcessServer.GROUP,
         ProcessServer.POOL,
+        ProcessServer.MESSAGES,
+        ProcessServer.PARTS,
         ProcessServer.CLIENT);
   }
 }

@@ -73,6 +73,8 @@ final class Release011 extends SinceRelease011 {
         TicketEntries.NEW,
         ProcessServer.GROUP,
         ProcessServer.POOL,
+        ProcessServer.MESSAGES,
+        ProcessServer.PARTS,
         ProcessServer.CLIENT);
   }
 }

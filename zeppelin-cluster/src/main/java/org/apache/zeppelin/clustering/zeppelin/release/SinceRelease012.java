@@ -111,6 +111,8 @@ abstract class SinceRelease012 extends SinceRelease011 {
             TicketEntries.NEW,
             ProcessServer.GROUP,
             ProcessServer.POOL,
+            ProcessServer.MESSAGES,
+            ProcessServer.PARTS,
             ProcessServer.CLIENT,
             ADD_REPOSITORY,
             PARSER,

@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
@@ -87,6 +88,7 @@ public class EventGatewayTest {
               System::nanoTime),
           values,
           variables,
+          mock(LiveOutput.class),
           owners);
 
   @Before

@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.RunRegistry;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
+import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
+import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
+import org.apache.zeppelin.interpreter.thrift.OutputUpdateAllEvent;
+import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.socket.NotebookServer;
+import org.apache.zeppelin.socket.NotebookSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows the output of the paragraphs that this server runs, without gaps.
+ *
+ * <p>A process drops the events that no server accepts, but keeps its output. When this server
+ * continues a run, or the process gets another manager, the process is asked to send the whole
+ * output again. A browser that opens the note gets it from this server's copy.
+ *
+ * <p>This class replaces Zeppelin's buffer of appended text. An update overtakes the lines in that
+ * buffer, which would then appear twice. Thread-safe.
+ */
+@TouchesZeppelin("show the output of running paragraphs without gaps")
+public final class LiveOutput implements MetadataListener {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(LiveOutput.class);
+
+  /** Pause between two messages with appended text, as in Zeppelin. */
+  private static final long BATCH_MILLIS = 100;
+
+  private final RunRegistry registry;
+  private final Request request;
+  private final Supplier<RemoteInterpreterProcessListener> listener;
+  private final Predicate<String> owns;
+  private final boolean enabled;
+  private final Executor threads = DaemonThreads.cached("cluster-output");
+  private final Executor nextBatch =
+      CompletableFuture.delayedExecutor(BATCH_MILLIS, TimeUnit.MILLISECONDS, threads);
+
+  /** By the ids of note and paragraph. */
+  private final Map<List<String>, Stream> streams = new ConcurrentHashMap<>();
+
+  private final ThreadLocal<Stream> ofThread = new ThreadLocal<>();
+
+  /** Asks a process for the output of a running paragraph. */
+  public interface Request {
+    /** Returns when the event with the whole output has been handled, or has failed. */
+    void resend(RunningProcess process, String noteId, String paragraphId) throws IOException;
+  }
+
+  /**
+   * @param listener shows output in browsers
+   * @param owns whether this server owns a note; may wait for the renewal of its lease
+   * @param enabled false if Zeppelin is set to send browsers no output during a run
+   */
+  public LiveOutput(
+      RunRegistry registry,
+      Request request,
+      Supplier<RemoteInterpreterProcessListener> listener,
+      Predicate<String> owns,
+      boolean enabled) {
+    this.registry = registry;
+    this.request = request;
+    this.listener = listener;
+    this.owns = owns;
+    this.enabled = enabled;
+  }
+
+  /**
+   * Begins the run of the calling thread. Call it before events are directed to this server.
+   *
+   * @param continued true if another server has begun the run
+   */
+  void begin(Paragraph paragraph, RunningProcess process, String user, boolean continued) {
+    if (!enabled) {
+      return;
+    }
+    Stream stream =
+        new Stream(paragraph.getNote().getId(), paragraph.getId(), new Run(paragraph, user));
+    stream.process = process;
+    if (continued) {
+      stream.output.hold();
+    }
+    ofThread.set(stream);
+    Optional.ofNullable(streams.put(stream.key(), stream)).ifPresent(last -> last.output.end());
+    if (continued) {
+      stream.requestWhole();
+    }
+  }
+
+  /** Ends the run of the calling thread, if it has one. */
+  void end() {
+    Stream stream = ofThread.get();
+    ofThread.remove();
+    if (stream != null) {
+      stream.output.end();
+      streams.remove(stream.key(), stream);
+    }
+  }
+
+  /**
+   * Handles an event of a process that was accepted.
+   *
+   * @param receiver the server that received the event from the process
+   * @return false if Zeppelin must handle the event
+   */
+  public boolean handle(Object event, String receiver) {
+    if (event instanceof OutputAppendEvent && !((OutputAppendEvent) event).isSetAppId()) {
+      OutputAppendEvent append = (OutputAppendEvent) event;
+      Stream stream =
+          streams.computeIfAbsent(
+              List.of(append.getNoteId(), append.getParagraphId()),
+              key -> new Stream(key.get(0), key.get(1), null));
+      stream.from(receiver).append(append.getIndex(), append.getData());
+      stream.sendSoon();
+      return true;
+    }
+    if (event instanceof OutputUpdateEvent && !((OutputUpdateEvent) event).isSetAppId()) {
+      OutputUpdateEvent update = (OutputUpdateEvent) event;
+      Stream stream = streams.get(List.of(update.getNoteId(), update.getParagraphId()));
+      if (stream != null) {
+        stream.from(receiver).update(update.getIndex(), update.getType(), update.getData());
+      }
+      return stream != null;
+    }
+    if (event instanceof OutputUpdateAllEvent) {
+      OutputUpdateAllEvent all = (OutputUpdateAllEvent) event;
+      Stream stream = streams.get(List.of(all.getNoteId(), all.getParagraphId()));
+      if (stream != null) {
+        stream.output.replace(
+            receiver,
+            all.getMsg().stream()
+                .map(message -> Map.entry(message.getType(), message.getData()))
+                .collect(Collectors.toList()));
+      }
+      return stream != null;
+    }
+    return false;
+  }
+
+  /** Detects a new manager, also for a paragraph that prints nothing more. */
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (!key.startsWith(Keys.PROCESS_PREFIX)
+        || before.isEmpty()
+        || after.isEmpty()
+        || managerSession(before.get()).equals(managerSession(after.get()))) {
+      return;
+    }
+    for (Stream stream : streams.values()) {
+      if (stream.run != null && stream.process.epoch() == after.get().getEpoch()) {
+        RunningProcess now = RunningProcess.of(after.get());
+        if (now.interpreterGroupId().equals(stream.process.interpreterGroupId())) {
+          stream.process = now;
+          stream.requestWhole();
+        }
+      }
+    }
+  }
+
+  private static String managerSession(Entry entry) {
+    return String.valueOf(entry.getValue().getProcess().getManagerSession());
+  }
+
+  /** Call this when a browser has received a note, which has no output of running paragraphs. */
+  public void opened(NotebookSocket socket) {
+    if (!(listener.get() instanceof NotebookServer)) {
+      return;
+    }
+    // Only a user who may read the note is subscribed to it.
+    String noteId =
+        ((NotebookServer) listener.get()).getConnectionManager().getAssociatedNoteId(socket);
+    for (Stream stream : streams.values()) {
+      if (stream.noteId.equals(noteId) && stream.run != null && stream.run.isFor(socket)) {
+        stream.output.showTo(
+            (index, type, text) ->
+                send(socket, BrowserMessage.output(noteId, stream.paragraphId, index, type, text)));
+      }
+    }
+  }
+
+  private static void send(NotebookSocket socket, String message) {
+    try {
+      socket.send(message);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Browser disconnected browser={}", socket, e);
+    }
+  }
+
+  private static final class Run {
+    private final Paragraph paragraph;
+    private final String user;
+
+    private Run(Paragraph paragraph, String user) {
+      this.paragraph = paragraph;
+      this.user = user;
+    }
+
+    private boolean isFor(NotebookSocket socket) {
+      return !paragraph.getNote().isPersonalizedMode() || user.equals(socket.getUser());
+    }
+  }
+
+  /** The output of one paragraph on its way to the browsers. */
+  private final class Stream implements ParagraphOutput.Pages {
+    private final String noteId;
+    private final String paragraphId;
+    private final ParagraphOutput output;
+
+    /** Null for output that arrives while this server does not run the paragraph. */
+    private final Run run;
+
+    private volatile RunningProcess process;
+
+    /** Calls of {@link #sendSoon} and {@link #requestWhole} that no thread has completed yet. */
+    private final AtomicInteger appends = new AtomicInteger();
+
+    private final AtomicInteger requests = new AtomicInteger();
+
+    private Stream(String noteId, String paragraphId, Run run) {
+      this.noteId = noteId;
+      this.paragraphId = paragraphId;
+      this.run = run;
+      this.output = new ParagraphOutput(this, run != null);
+    }
+
+    private List<String> key() {
+      return List.of(noteId, paragraphId);
+    }
+
+    private ParagraphOutput from(String receiver) {
+      if (output.arrivesThrough(receiver)) {
+        requestWhole();
+      }
+      return output;
+    }
+
+    private void sendSoon() {
+      if (appends.getAndIncrement() == 0) {
+        threads.execute(this::sendBatch);
+      }
+    }
+
+    private void sendBatch() {
+      int seen = appends.get();
+      if (output.send() || appends.addAndGet(-seen) > 0) {
+        nextBatch.execute(this::sendBatch);
+      } else if (run == null) {
+        streams.remove(key(), this);
+      }
+    }
+
+    private void requestWhole() {
+      if (requests.getAndIncrement() == 0) {
+        threads.execute(this::request);
+      }
+    }
+
+    private void request() {
+      int seen;
+      do {
+        seen = requests.get();
+        output.hold();
+        requestOnce();
+        if (requests.get() == seen) {
+          output.release();
+        }
+      } while (requests.addAndGet(-seen) > 0);
+    }
+
+    private void requestOnce() {
+      try {
+        // A former owner must not direct the events back to itself.
+        if (streams.get(key()) == this && owns.test(noteId)) {
+          // Returns when the present manager receives the events, and forwards them to this server.
+          registry.started(process, noteId, paragraphId, run.user);
+          registry.ended();
+          request.resend(process, noteId, paragraphId);
+        }
+      } catch (IOException | RuntimeException e) {
+        LOGGER.warn(
+            "Output incomplete until the run ends paragraph={} note={} process={}: {}",
+            paragraphId,
+            noteId,
+            process,
+            e.toString());
+      }
+    }
+
+    @Override
+    public void update(int index, String type, String text) {
+      show(
+          to ->
+              to.onOutputUpdated(
+                  noteId, paragraphId, index, InterpreterResult.Type.valueOf(type), text));
+    }
+
+    @Override
+    public void append(int index, String text) {
+      show(to -> to.onOutputAppend(noteId, paragraphId, index, text));
+    }
+
+    @Override
+    public void clear() {
+      show(to -> to.onOutputClear(noteId, paragraphId));
+    }
+
+    private void show(Consumer<RemoteInterpreterProcessListener> call) {
+      try {
+        call.accept(listener.get());
+      } catch (RuntimeException e) {
+        // For example, a user has removed the paragraph.
+        LOGGER.warn("Output not shown paragraph={} note={}: {}", paragraphId, noteId, e.toString());
+      }
+    }
+  }
+}

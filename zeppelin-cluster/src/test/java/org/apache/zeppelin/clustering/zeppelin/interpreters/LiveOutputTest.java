@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.inOrder;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.timeout;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import org.apache.zeppelin.clustering.interpreters.RunRegistry;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
+import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
+import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.socket.NotebookServer;
+import org.apache.zeppelin.socket.NotebookSocket;
+import org.junit.Before;
+import org.junit.Test;
+import org.mockito.InOrder;
+
+/** User {@code ann} runs paragraph {@code p} of note {@code note}. */
+public class LiveOutputTest {
+
+  private static final long WAIT_MILLIS = 10_000;
+  private static final String SHOWN = BrowserMessage.output("note", "p", 0, "TEXT", "secret");
+
+  private final RunningProcess process =
+      new RunningProcess("group", 1, "one", "session", "localhost", 2);
+  private final RunRegistry registry = mock(RunRegistry.class);
+  private final LiveOutput.Request request = mock(LiveOutput.Request.class);
+  private final NotebookServer server = mock(NotebookServer.class, RETURNS_DEEP_STUBS);
+  private final Paragraph paragraph = mock(Paragraph.class, RETURNS_DEEP_STUBS);
+
+  @Before
+  public void nameParagraph() {
+    when(paragraph.getId()).thenReturn("p");
+    when(paragraph.getNote().getId()).thenReturn("note");
+  }
+
+  private LiveOutput running(boolean owned, boolean enabled) {
+    LiveOutput live = new LiveOutput(registry, request, () -> server, note -> owned, enabled);
+    live.begin(paragraph, process, "ann", false);
+    live.handle(new OutputUpdateEvent("note", "p", 0, "TEXT", "secret", null), "one");
+    return live;
+  }
+
+  private NotebookSocket opens(LiveOutput live, String user, String viewed) {
+    NotebookSocket socket = mock(NotebookSocket.class);
+    when(socket.getUser()).thenReturn(user);
+    when(server.getConnectionManager().getAssociatedNoteId(socket)).thenReturn(viewed);
+    live.opened(socket);
+    return socket;
+  }
+
+  private void printsThroughAnotherManager(LiveOutput live) {
+    assertTrue(live.handle(new OutputAppendEvent("note", "p", 0, "next", null), "two"));
+    verify(server, timeout(WAIT_MILLIS)).onOutputAppend("note", "p", 0, "next");
+  }
+
+  @Test
+  public void onlyViewersOfTheNoteGetTheOutputAndOnlyDuringTheRun() throws Exception {
+    LiveOutput live = running(true, true);
+    verify(opens(live, "bob", "note")).send(SHOWN);
+    verify(opens(live, "bob", "other"), never()).send(any());
+    verify(opens(live, "bob", null), never()).send(any());
+    live.end();
+    verify(opens(live, "bob", "note"), never()).send(any());
+  }
+
+  @Test
+  public void personalOutputGoesOnlyToItsUser() throws Exception {
+    when(paragraph.getNote().isPersonalizedMode()).thenReturn(true);
+    LiveOutput live = running(true, true);
+    verify(opens(live, "ann", "note")).send(SHOWN);
+    verify(opens(live, "bob", "note"), never()).send(any());
+  }
+
+  @Test
+  public void noOutputIsSentIfZeppelinIsSetSo() throws Exception {
+    verify(opens(running(true, false), "ann", "note"), never()).send(any());
+  }
+
+  @Test
+  public void outputContinuesIfTheProcessCannotSendItAgain() throws Exception {
+    doThrow(new IOException("no jar")).when(request).resend(any(), any(), any());
+    printsThroughAnotherManager(running(true, true));
+    InOrder order = inOrder(registry, request, server);
+    order.verify(registry).started(process, "note", "p", "ann");
+    order.verify(request).resend(process, "note", "p");
+    order.verify(server).onOutputAppend("note", "p", 0, "next");
+  }
+
+  @Test
+  public void formerOwnerDoesNotDirectTheEventsToItself() {
+    printsThroughAnotherManager(running(false, true));
+    verifyNoInteractions(registry, request);
+  }
+
+  @Test
+  public void outputOfHeliumApplicationsIsLeftToZeppelin() {
+    LiveOutput live = running(true, true);
+    assertFalse(live.handle(new OutputAppendEvent("note", "p", 0, "a", "app"), "one"));
+    assertFalse(live.handle(new OutputUpdateEvent("note", "p", 0, "TEXT", "a", "app"), "one"));
+  }
+}
