@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -60,7 +62,7 @@ public final class LiveOutput implements MetadataListener {
   private final Executor nextBatch =
       CompletableFuture.delayedExecutor(BATCH_MILLIS, TimeUnit.MILLISECONDS, threads);
 
-  /** By the ids of note and paragraph. */
+  /** By the ids of note and paragraph, which an event may lack. */
   private final Map<List<String>, Stream> streams = new ConcurrentHashMap<>();
 
   private final ThreadLocal<Stream> ofThread = new ThreadLocal<>();
@@ -95,11 +97,11 @@ public final class LiveOutput implements MetadataListener {
    * @param continued true if another server has begun the run
    */
   void begin(Paragraph paragraph, RunningProcess process, String user, boolean continued) {
-    if (!enabled) {
+    // In personalised mode, several users run a paragraph at once, and events do not name the user.
+    if (!enabled || paragraph.getNote().isPersonalizedMode()) {
       return;
     }
-    Stream stream =
-        new Stream(paragraph.getNote().getId(), paragraph.getId(), new Run(paragraph, user));
+    Stream stream = new Stream(paragraph.getNote().getId(), paragraph.getId(), user);
     stream.process = process;
     if (continued) {
       stream.output.hold();
@@ -132,7 +134,7 @@ public final class LiveOutput implements MetadataListener {
       OutputAppendEvent append = (OutputAppendEvent) event;
       Stream stream =
           streams.computeIfAbsent(
-              List.of(append.getNoteId(), append.getParagraphId()),
+              Arrays.asList(append.getNoteId(), append.getParagraphId()),
               key -> new Stream(key.get(0), key.get(1), null));
       stream.from(receiver).append(append.getIndex(), append.getData());
       stream.sendSoon();
@@ -140,7 +142,7 @@ public final class LiveOutput implements MetadataListener {
     }
     if (event instanceof OutputUpdateEvent && !((OutputUpdateEvent) event).isSetAppId()) {
       OutputUpdateEvent update = (OutputUpdateEvent) event;
-      Stream stream = streams.get(List.of(update.getNoteId(), update.getParagraphId()));
+      Stream stream = streams.get(Arrays.asList(update.getNoteId(), update.getParagraphId()));
       if (stream != null) {
         stream.from(receiver).update(update.getIndex(), update.getType(), update.getData());
       }
@@ -148,10 +150,10 @@ public final class LiveOutput implements MetadataListener {
     }
     if (event instanceof OutputUpdateAllEvent) {
       OutputUpdateAllEvent all = (OutputUpdateAllEvent) event;
-      Stream stream = streams.get(List.of(all.getNoteId(), all.getParagraphId()));
+      Stream stream = streams.get(Arrays.asList(all.getNoteId(), all.getParagraphId()));
       if (stream != null) {
         stream.output.replace(
-            receiver,
+            stream.route(receiver),
             all.getMsg().stream()
                 .map(message -> Map.entry(message.getType(), message.getData()))
                 .collect(Collectors.toList()));
@@ -164,25 +166,28 @@ public final class LiveOutput implements MetadataListener {
   /** Detects a new manager, also for a paragraph that prints nothing more. */
   @Override
   public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (!key.startsWith(Keys.PROCESS_PREFIX)
-        || before.isEmpty()
-        || after.isEmpty()
-        || managerSession(before.get()).equals(managerSession(after.get()))) {
+    if (!key.startsWith(Keys.PROCESS_PREFIX) || !isRunning(before) || !isRunning(after)) {
+      return;
+    }
+    RunningProcess now = RunningProcess.of(after.get());
+    if (now.managerSession().equals(RunningProcess.of(before.get()).managerSession())) {
       return;
     }
     for (Stream stream : streams.values()) {
-      if (stream.run != null && stream.process.epoch() == after.get().getEpoch()) {
-        RunningProcess now = RunningProcess.of(after.get());
-        if (now.interpreterGroupId().equals(stream.process.interpreterGroupId())) {
-          stream.process = now;
-          stream.requestWhole();
-        }
+      // This server can apply the change after it has begun a run with the new manager.
+      if (stream.isRun()
+          && stream.process.ref().equals(now.ref())
+          && !stream.process.managerSession().equals(now.managerSession())) {
+        stream.process = now;
+        stream.requestWhole();
       }
     }
   }
 
-  private static String managerSession(Entry entry) {
-    return String.valueOf(entry.getValue().getProcess().getManagerSession());
+  private static boolean isRunning(Optional<Entry> entry) {
+    return entry
+        .filter(e -> e.getValue().getProcess().getState() == ProcessState.RUNNING)
+        .isPresent();
   }
 
   /** Call this when a browser has received a note, which has no output of running paragraphs. */
@@ -194,7 +199,7 @@ public final class LiveOutput implements MetadataListener {
     String noteId =
         ((NotebookServer) listener.get()).getConnectionManager().getAssociatedNoteId(socket);
     for (Stream stream : streams.values()) {
-      if (stream.noteId.equals(noteId) && stream.run != null && stream.run.isFor(socket)) {
+      if (stream.isRun() && stream.noteId.equals(noteId)) {
         stream.output.showTo(
             (index, type, text) ->
                 send(socket, BrowserMessage.output(noteId, stream.paragraphId, index, type, text)));
@@ -210,28 +215,14 @@ public final class LiveOutput implements MetadataListener {
     }
   }
 
-  private static final class Run {
-    private final Paragraph paragraph;
-    private final String user;
-
-    private Run(Paragraph paragraph, String user) {
-      this.paragraph = paragraph;
-      this.user = user;
-    }
-
-    private boolean isFor(NotebookSocket socket) {
-      return !paragraph.getNote().isPersonalizedMode() || user.equals(socket.getUser());
-    }
-  }
-
   /** The output of one paragraph on its way to the browsers. */
   private final class Stream implements ParagraphOutput.Pages {
     private final String noteId;
     private final String paragraphId;
     private final ParagraphOutput output;
 
-    /** Null for output that arrives while this server does not run the paragraph. */
-    private final Run run;
+    /** The user of the run; null for output that arrives outside of a run that has begun here. */
+    private final String user;
 
     private volatile RunningProcess process;
 
@@ -240,19 +231,28 @@ public final class LiveOutput implements MetadataListener {
 
     private final AtomicInteger requests = new AtomicInteger();
 
-    private Stream(String noteId, String paragraphId, Run run) {
+    private Stream(String noteId, String paragraphId, String user) {
       this.noteId = noteId;
       this.paragraphId = paragraphId;
-      this.run = run;
-      this.output = new ParagraphOutput(this, run != null);
+      this.user = user;
+      this.output = new ParagraphOutput(this, user != null);
+    }
+
+    private boolean isRun() {
+      return user != null;
     }
 
     private List<String> key() {
-      return List.of(noteId, paragraphId);
+      return Arrays.asList(noteId, paragraphId);
+    }
+
+    /** Includes the manager, because a server can manage the process again later. */
+    private String route(String receiver) {
+      return isRun() ? receiver + " " + process.managerSession() : receiver;
     }
 
     private ParagraphOutput from(String receiver) {
-      if (output.arrivesThrough(receiver)) {
+      if (output.arrivesThrough(route(receiver))) {
         requestWhole();
       }
       return output;
@@ -268,7 +268,7 @@ public final class LiveOutput implements MetadataListener {
       int seen = appends.get();
       if (output.send() || appends.addAndGet(-seen) > 0) {
         nextBatch.execute(this::sendBatch);
-      } else if (run == null) {
+      } else if (!isRun()) {
         streams.remove(key(), this);
       }
     }
@@ -296,7 +296,7 @@ public final class LiveOutput implements MetadataListener {
         // A former owner must not direct the events back to itself.
         if (streams.get(key()) == this && owns.test(noteId)) {
           // Returns when the present manager receives the events, and forwards them to this server.
-          registry.started(process, noteId, paragraphId, run.user);
+          registry.started(process, noteId, paragraphId, user);
           registry.ended();
           request.resend(process, noteId, paragraphId);
         }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -56,8 +58,8 @@ final class ParagraphOutput {
   private boolean running;
   private boolean held;
 
-  /** The server that received the last event from the process; null before the first. */
-  private String receiver;
+  /** The routes on which events of the run have arrived. */
+  private final Set<String> routes = new HashSet<>();
 
   /**
    * @param running false for output after the end of a run, which is not kept once it is sent
@@ -80,13 +82,14 @@ final class ParagraphOutput {
 
   /**
    * Call this before {@link #append} and {@link #update}. The process drops its events between two
-   * servers, so those of another server are held back.
+   * servers, so those on a new route are held back. Known routes can alternate without a loss, if
+   * one Kubernetes service stands for all servers.
    *
+   * @param route names the server that received the event from the process
    * @return true if the caller must request the whole output
    */
-  synchronized boolean arrivesThrough(String server) {
-    boolean changed = running && receiver != null && !receiver.equals(server);
-    receiver = server;
+  synchronized boolean arrivesThrough(String route) {
+    boolean changed = running && routes.add(route) && routes.size() > 1;
     held |= changed;
     return changed;
   }
@@ -107,11 +110,11 @@ final class ParagraphOutput {
   /**
    * Replaces the whole output.
    *
-   * @param server the server that received the event from the process
+   * @param route see {@link #arrivesThrough}
    * @param all type and text of each message; empty when the paragraph clears its output
    */
-  synchronized void replace(String server, List<Map.Entry<String, String>> all) {
-    receiver = server;
+  synchronized void replace(String route, List<Map.Entry<String, String>> all) {
+    routes.add(route);
     held = false;
     NavigableMap<Integer, Message> surplus = messages.tailMap(all.size(), true);
     // Zeppelin's page removes no message while the paragraph runs.

@@ -15,8 +15,14 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
@@ -76,12 +82,23 @@ public class LiveOutputTest {
     verify(opens(live, "bob", "note"), never()).send(any());
   }
 
+  /** Events do not name their user, so the runs of two users cannot be told apart. */
   @Test
-  public void personalOutputGoesOnlyToItsUser() throws Exception {
+  public void personalOutputIsNeitherKeptNorRequested() throws Exception {
     when(paragraph.getNote().isPersonalizedMode()).thenReturn(true);
     LiveOutput live = running(true, true);
-    verify(opens(live, "ann", "note")).send(SHOWN);
+    verify(opens(live, "ann", "note"), never()).send(any());
     verify(opens(live, "bob", "note"), never()).send(any());
+    printsThroughAnotherManager(live);
+    verifyNoInteractions(registry, request);
+  }
+
+  @Test
+  public void eventsWithoutIdsCauseNoError() {
+    LiveOutput live = running(true, true);
+    assertFalse(live.handle(new OutputUpdateEvent("note", null, 0, "TEXT", "a", null), "one"));
+    assertTrue(live.handle(new OutputAppendEvent("note", null, 0, "a", null), "one"));
+    verify(server, timeout(WAIT_MILLIS)).onOutputAppend("note", null, 0, "a");
   }
 
   @Test
@@ -97,6 +114,32 @@ public class LiveOutputTest {
     order.verify(registry).started(process, "note", "p", "ann");
     order.verify(request).resend(process, "note", "p");
     order.verify(server).onOutputAppend("note", "p", 0, "next");
+  }
+
+  private static Optional<Entry> entry(ProcessState state, String managerSession) {
+    ProcessEntry process =
+        new ProcessEntry()
+            .setInterpreterGroupId("group")
+            .setState(state)
+            .setManager("any")
+            .setManagerSession(managerSession)
+            .setHost("localhost");
+    return Optional.of(new Entry().setEpoch(1).setValue(EntryValue.process(process)));
+  }
+
+  @Test
+  public void onlyALaterManagerCausesARequest() throws Exception {
+    LiveOutput live = running(true, true);
+    String key = Keys.process("group");
+    Optional<Entry> present = entry(ProcessState.RUNNING, "session");
+    // The run has begun before this server applies the start of the process, and a takeover.
+    live.changed(1, key, entry(ProcessState.STARTING, "claim"), entry(ProcessState.RUNNING, "a"));
+    live.changed(2, key, entry(ProcessState.RUNNING, "a"), present);
+    // A request would replace the process of the run, and then be sent with that one.
+    printsThroughAnotherManager(live);
+    verify(request).resend(process, "note", "p");
+    live.changed(3, key, present, entry(ProcessState.RUNNING, "next"));
+    verify(request, timeout(WAIT_MILLIS).times(2)).resend(any(), any(), any());
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.Test;
 
+/** Compares what pages show with what a paragraph has printed. */
 public class ParagraphOutputTest {
 
   /** The pages of a note. Like Zeppelin's, they keep their messages when the output is cleared. */
@@ -79,6 +80,17 @@ public class ParagraphOutputTest {
     assertFalse(output.send());
     output.release();
     assertEquals(List.of("0 TEXT a", "0 + b"), pages.calls);
+  }
+
+  @Test
+  public void eventsThatAlternateBetweenServersCauseOneRequest() {
+    assertFalse(output.arrivesThrough("one"));
+    assertTrue(output.arrivesThrough("two"));
+    output.replace("two", List.of(Map.entry("TEXT", "a")));
+    assertFalse(output.arrivesThrough("one"));
+    assertFalse(output.arrivesThrough("two"));
+    output.append(0, "b");
+    assertTrue(output.send());
   }
 
   @Test
