@@ -6,14 +6,15 @@ import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.After;
 import org.junit.Before;
+import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
@@ -27,7 +28,7 @@ public class LiveOutputIT {
   private static final int LIMIT_BYTES = 50_000;
   private static final String LONG_LINE = "x".repeat(LIMIT_BYTES);
 
-  /** The paragraphs, by their position in the note. */
+  /** The positions of the notes, each with one paragraph. */
   private static final int TICKING = 0;
 
   private static final int SEVERAL = 1;
@@ -38,22 +39,37 @@ public class LiveOutputIT {
   public static final SharedServers SHARED =
       new SharedServers("zeppelin.interpreter.output.limit=" + LIMIT_BYTES);
 
+  /** Outlives each test, so that its paragraphs also end after a failure. */
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
   /** The server that the last test has killed; 0 if none. */
   private static int killed;
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
   private final RealCluster cluster = SHARED.cluster();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> paragraphs = new ArrayList<>();
   private Path fault;
   private Path end;
   private int manager;
-  private String note;
-  private List<String> paragraphs;
+
+  /** Zeppelin 0.12 runs one paragraph of a session at a time. */
+  @BeforeClass
+  public static void giveEachNoteASession() throws Exception {
+    RealCluster cluster = SHARED.cluster();
+    cluster.changeOption(
+        SERVERS,
+        "sample",
+        option -> {
+          option.addProperty("perUser", "shared");
+          option.addProperty("perNote", "scoped");
+        });
+  }
 
   @Before
   public void startServerAndProcess() throws Exception {
-    fault = folder.getRoot().toPath().resolve("fault");
-    end = folder.getRoot().toPath().resolve("end");
+    Path files = FOLDER.newFolder().toPath();
+    fault = files.resolve("fault");
+    end = files.resolve("end");
     if (killed != 0) {
       cluster.script("start", String.valueOf(killed));
       killed = 0;
@@ -114,85 +130,40 @@ public class LiveOutputIT {
   }
 
   private void check(int owner, int third, Fault failure) throws Exception {
-    createNote(owner);
-    try (Browser page = Browser.open(cluster, third, note)) {
-      for (String paragraph : paragraphs) {
-        cluster.start(owner, note, paragraph);
+    createNotes(owner);
+    try (Pages pages = new Pages(third)) {
+      for (int i = 0; i < notes.size(); i++) {
+        cluster.start(owner, notes.get(i), paragraphs.get(i));
       }
-      awaitFirstOutput(page);
+      pages.awaitFirstOutput();
       failure.cause();
       Files.writeString(fault, "");
-      awaitOutputOfFault(page);
-      int lines = lines(shown(page, TICKING).output());
-      await(page, TICKING, output -> lines(output) > lines + 20);
-      try (Browser reconnected = Browser.open(cluster, third, note)) {
-        awaitOutputOfFault(reconnected);
-        await(reconnected, TICKING, output -> lines(output) > lines + 40);
+      pages.awaitOutputOfFault();
+      int lines = lines(pages.shown(TICKING).output());
+      pages.await(TICKING, output -> lines(output) > lines + 20);
+      try (Pages reconnected = new Pages(third)) {
+        reconnected.awaitOutputOfFault();
+        reconnected.await(TICKING, output -> lines(output) > lines + 40);
         Files.writeString(end, "");
-        checkEnd(third, page);
-        checkEnd(third, reconnected);
+        pages.checkEnd(third);
+        reconnected.checkEnd(third);
       }
     }
   }
 
-  private void createNote(int owner) throws Exception {
+  private void createNotes(int owner) throws Exception {
     String pause = "\nwait " + fault + "\n";
     String last = "\nwait " + end;
-    note =
-        cluster.note(
-            owner,
-            "output-" + System.nanoTime(),
+    String several = "echo during\necho %table a\tb\necho 1\t2\necho %html <b>bold</b>";
+    for (String text :
+        List.of(
             "%sample tick 10 " + end,
-            "%sample echo before"
-                + pause
-                + "echo during\necho %table a\tb\necho 1\t2\necho %html <b>bold</b>"
-                + last,
+            "%sample echo before" + pause + several + last,
             "%sample echo old\necho %html <i>old</i>" + pause + "clear\necho new" + last,
-            "%sample echo before" + pause + "echo " + LONG_LINE + "\necho dropped" + last);
-    paragraphs = cluster.paragraphIds(owner, note);
-  }
-
-  private void awaitFirstOutput(Browser page) throws Exception {
-    for (String paragraph : paragraphs) {
-      // Zeppelin saves this status before it sends it. Only a saved run is continued.
-      page.awaitStatus(paragraph, "RUNNING");
-    }
-    await(page, TICKING, output -> lines(output) > 10);
-    await(page, SEVERAL, List.of("TEXT before\n")::equals);
-    await(page, CLEARED, List.of("TEXT old\n", "HTML <i>old</i>\n")::equals);
-    await(page, TOO_LONG, List.of("TEXT before\n")::equals);
-  }
-
-  /** These paragraphs print nothing afterwards, so no later event reveals what is missing. */
-  private void awaitOutputOfFault(Browser page) throws Exception {
-    await(
-        page,
-        SEVERAL,
-        List.of("TEXT before\nduring\n", "TABLE a\tb\n1\t2\n", "HTML <b>bold</b>\n")::equals);
-    await(page, CLEARED, List.of("TEXT new\n")::equals);
-    await(
-        page,
-        TOO_LONG,
-        output ->
-            output.size() == 2
-                && output.get(0).equals("TEXT before\n" + LONG_LINE)
-                && output.get(1).contains("Output is truncated"));
-  }
-
-  private void checkEnd(int server, Browser page) throws Exception {
-    for (int i = 0; i < paragraphs.size(); i++) {
-      int paragraph = i;
-      cluster.await("the end", () -> shown(page, paragraph).status(), "FINISHED"::equals);
-      assertEquals(
-          ShownParagraph.outputOf(cluster.paragraphOf(server, note, paragraphs.get(i))),
-          shown(page, i).output());
-    }
-    awaitOutputOfFault(page);
-    ShownParagraph ticking = shown(page, TICKING);
-    int total = lines(ticking.output());
-    for (List<String> output : ticking.history()) {
-      assertTrue("the result lacks lines", lines(output) <= total);
-      assertEquals(numbered(lines(output)), output);
+            "%sample echo before" + pause + "echo " + LONG_LINE + "\necho dropped" + last)) {
+      String note = cluster.note(owner, "output-" + System.nanoTime());
+      notes.add(note);
+      paragraphs.add(cluster.paragraph(owner, note, text));
     }
   }
 
@@ -208,12 +179,69 @@ public class LiveOutputIT {
     return (int) String.join("", output).lines().count();
   }
 
-  private ShownParagraph shown(Browser page, int paragraph) {
-    return new ShownParagraph(page, paragraphs.get(paragraph));
-  }
+  /** One browser for each note, all on one server. */
+  private final class Pages implements AutoCloseable {
+    private final List<Browser> browsers = new ArrayList<>();
 
-  private void await(Browser page, int paragraph, Predicate<List<String>> fits) throws Exception {
-    cluster.await(
-        "the output of paragraph " + paragraph, () -> shown(page, paragraph).output(), fits);
+    private Pages(int server) throws Exception {
+      for (String note : notes) {
+        browsers.add(Browser.open(cluster, server, note));
+      }
+    }
+
+    private ShownParagraph shown(int note) {
+      return new ShownParagraph(browsers.get(note), paragraphs.get(note));
+    }
+
+    private void await(int note, Predicate<List<String>> fits) throws Exception {
+      cluster.await("the output of note " + note, () -> shown(note).output(), fits);
+    }
+
+    private void awaitFirstOutput() throws Exception {
+      for (int i = 0; i < notes.size(); i++) {
+        // Zeppelin saves this status before it sends it. Only a saved run is continued.
+        browsers.get(i).awaitStatus(paragraphs.get(i), "RUNNING");
+      }
+      await(TICKING, output -> lines(output) > 10);
+      await(SEVERAL, List.of("TEXT before\n")::equals);
+      await(CLEARED, List.of("TEXT old\n", "HTML <i>old</i>\n")::equals);
+      await(TOO_LONG, List.of("TEXT before\n")::equals);
+    }
+
+    /** These paragraphs print nothing afterwards, so no later event reveals what is missing. */
+    private void awaitOutputOfFault() throws Exception {
+      await(
+          SEVERAL,
+          List.of("TEXT before\nduring\n", "TABLE a\tb\n1\t2\n", "HTML <b>bold</b>\n")::equals);
+      await(CLEARED, List.of("TEXT new\n")::equals);
+      await(
+          TOO_LONG,
+          output ->
+              output.size() == 2
+                  && output.get(0).equals("TEXT before\n" + LONG_LINE)
+                  && output.get(1).contains("Output is truncated"));
+    }
+
+    private void checkEnd(int server) throws Exception {
+      for (int i = 0; i < notes.size(); i++) {
+        int note = i;
+        cluster.await("the end", () -> shown(note).status(), "FINISHED"::equals);
+        assertEquals(
+            ShownParagraph.outputOf(cluster.paragraphOf(server, notes.get(i), paragraphs.get(i))),
+            shown(i).output());
+      }
+      awaitOutputOfFault();
+      ShownParagraph ticking = shown(TICKING);
+      int total = lines(ticking.output());
+      for (List<String> output : ticking.history()) {
+        assertTrue("the result lacks lines", lines(output) <= total);
+        assertEquals(numbered(lines(output)), output);
+      }
+    }
+
+    @Override
+    public void close() {
+      browsers.forEach(Browser::close);
+    }
   }
 }
