@@ -190,7 +190,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
             subscriptions,
             saves,
-            gateways.audit().messages());
+            gateways.audit().messages(), interpreters.live()::opened);
     this.access =
         new MemberAccess(
             services,

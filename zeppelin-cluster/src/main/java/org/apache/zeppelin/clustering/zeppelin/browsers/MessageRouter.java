@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
@@ -38,10 +39,12 @@ public final class MessageRouter {
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
   private final MessageAudit audit;
+  private final Consumer<NotebookSocket> opened;
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
    *     accepts, or empty
+   * @param opened called when Zeppelin has answered a request to open a note
    */
   public MessageRouter(
       ZeppelinConfiguration configuration,
@@ -51,7 +54,7 @@ public final class MessageRouter {
       MessageGate gate,
       Subscriptions subscriptions,
       RequestSaves saves,
-      MessageAudit audit) {
+      MessageAudit audit, Consumer<NotebookSocket> opened) {
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
@@ -60,6 +63,7 @@ public final class MessageRouter {
     this.subscriptions = subscriptions;
     this.saves = saves;
     this.audit = audit;
+    this.opened = opened;
   }
 
   /**
@@ -241,6 +245,12 @@ public final class MessageRouter {
     } finally {
       release(socket, text);
       audit.end();
+    }
+    if (socket != null
+        && Operation.of(BrowserMessage.operationOf(text))
+            .filter(Operation::opensNote)
+            .isPresent()) {
+      opened.accept(socket);
     }
   }
 

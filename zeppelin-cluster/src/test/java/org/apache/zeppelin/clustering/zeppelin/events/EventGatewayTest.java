@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
@@ -89,8 +90,7 @@ public class EventGatewayTest {
               System::nanoTime),
           values,
           variables,
-          owners,
-          audit.log());
+          mock(LiveOutput.class), owners, audit.log());
 
   @Before
   public void noteOfAnotherServer() throws Exception {
