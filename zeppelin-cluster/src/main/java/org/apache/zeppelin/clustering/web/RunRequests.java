@@ -32,8 +32,8 @@ import org.apache.zeppelin.clustering.runs.report.RunJson;
 /**
  * Answers the calls below {@code /api/cluster/runs}. Thread safe; methods block.
  *
- * <p>The permissions of a note decide who sees, starts and cancels its runs. Only
- * administrators see the servers of a run.
+ * <p>The permissions of a note decide who sees, starts and cancels its runs. Only administrators
+ * see the servers of a run.
  */
 public final class RunRequests {
 

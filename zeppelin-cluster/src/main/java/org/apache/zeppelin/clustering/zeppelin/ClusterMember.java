@@ -127,7 +127,14 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             () -> notices.current().map(Notices.Notice::text),
             gateways.audit().messages());
     this.noteRuns =
-        new ZeppelinRuns(services, zeppelin, notebook, gateways.rights(), logins::roles, gateways.audit()::scheduledRun, this);
+        new ZeppelinRuns(
+            services,
+            zeppelin,
+            notebook,
+            gateways.rights(),
+            logins::roles,
+            gateways.audit()::scheduledRun,
+            this);
     this.recovery =
         new Recovery(
             interpreters.cluster(),
@@ -190,7 +197,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
             subscriptions,
             saves,
-            gateways.audit().messages(), interpreters.live()::opened);
+            gateways.audit().messages(),
+            interpreters.live()::opened);
     this.access =
         new MemberAccess(
             services,

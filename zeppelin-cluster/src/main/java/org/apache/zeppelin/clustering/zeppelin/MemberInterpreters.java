@@ -149,7 +149,9 @@ final class MemberInterpreters implements AutoCloseable {
                 System::nanoTime),
             values,
             variables,
-            live, (noteId, certain) -> owners.get().otherOwner(noteId, certain), gateways.audit().log());
+            live,
+            (noteId, certain) -> owners.get().otherOwner(noteId, certain),
+            gateways.audit().log());
     this.provider =
         new InterpreterProcessProvider(
             cluster,

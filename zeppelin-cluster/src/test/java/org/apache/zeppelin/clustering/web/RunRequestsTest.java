@@ -59,10 +59,7 @@ public class RunRequestsTest {
       throw new IOException("no majority");
     }
     return ids.stream()
-        .filter(
-            id ->
-                names.contains("ann")
-                    || right == Right.READ && id.startsWith("R"))
+        .filter(id -> names.contains("ann") || right == Right.READ && id.startsWith("R"))
         .collect(Collectors.toList());
   }
 

@@ -54,7 +54,8 @@ public final class MessageRouter {
       MessageGate gate,
       Subscriptions subscriptions,
       RequestSaves saves,
-      MessageAudit audit, Consumer<NotebookSocket> opened) {
+      MessageAudit audit,
+      Consumer<NotebookSocket> opened) {
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;

@@ -66,7 +66,9 @@ public final class EventGateway {
       EventGuard guard,
       SharedValues values,
       AngularVariables variables,
-      LiveOutput output, Owners owners, AuditLog audit) {
+      LiveOutput output,
+      Owners owners,
+      AuditLog audit) {
     this.cluster = cluster;
     this.calls = new EventCalls(cluster);
     this.eventServer = eventServer;

@@ -90,7 +90,9 @@ public class EventGatewayTest {
               System::nanoTime),
           values,
           variables,
-          mock(LiveOutput.class), owners, audit.log());
+          mock(LiveOutput.class),
+          owners,
+          audit.log());
 
   @Before
   public void noteOfAnotherServer() throws Exception {
