@@ -85,6 +85,7 @@ public final class AuditRule {
           logged("storage.change", "PUT notebook-repositories"),
           logged("log.level", "POST admin|PUT log/level/*", "target=name", "level"),
           logged("log.read", "GET cluster/(servers|processes)/**/log"),
+          logged("cluster.change", "POST cluster/import", "note=id", "path", "dryRun"),
           logged(
               "cluster.change",
               "(POST|PUT|PATCH|DELETE) cluster/**",

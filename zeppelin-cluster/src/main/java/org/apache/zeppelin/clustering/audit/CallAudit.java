@@ -156,14 +156,24 @@ public final class CallAudit {
 
   private Optional<Outcome> ofRestApi(int status, boolean unavailable) {
     Outcome outcome = status < 400 ? rule.success() : Outcome.FAILED;
-    if (status == 401 || status == 403 || status == 409) {
+    if (status == 401 || status == 403 || status == 409 || (status == 404 && hidesNote())) {
       outcome = Outcome.REFUSED;
     } else if (unavailable && !method.equals("GET")) {
       outcome = Outcome.UNKNOWN;
     } else if (waitsForRun()) {
       return Optional.empty();
+    } else if (status == 500 && rule.action().equals("note.run")) {
+      // Zeppelin gives this answer also for a run that the cluster may yet commit.
+      outcome = Outcome.UNKNOWN;
     }
     return Optional.of(outcome).filter(rule::logs);
+  }
+
+  /** These routes answer a user who may not read a note as if the note did not exist. */
+  private boolean hidesNote() {
+    return line != null
+        && line.get("note") != null
+        && request.matches("(GET|POST) cluster/runs/[^/]+");
   }
 
   /** Shiro's filters refuse with an error or a redirect. They also redirect after a login. */

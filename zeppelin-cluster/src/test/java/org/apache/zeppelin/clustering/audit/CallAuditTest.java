@@ -38,7 +38,7 @@ public class CallAuditTest {
 
   @Test
   public void theAnswerDecidesTheOutcome() throws IOException {
-    for (int status : List.of(200, 403, 404, 409, 500)) {
+    for (int status : List.of(200, 403, 404, 409)) {
       passed("POST", "notebook/job/N", "").answered(status, false);
     }
     passed("POST", "notebook/job/N", "").answered(500, true);
@@ -48,9 +48,44 @@ public class CallAuditTest {
         "ann note.run refused POST notebook/job/N N /a 403",
         "ann note.run failed POST notebook/job/N N /a 404",
         "ann note.run refused POST notebook/job/N N /a 409",
-        "ann note.run failed POST notebook/job/N N /a 500",
         "ann note.run unknown POST notebook/job/N N /a 500",
         "ann log.read failed GET cluster/servers/s/log 500");
+  }
+
+  @Test
+  public void aRunOfANoteMayStartAfterAnInternalError() throws IOException {
+    passed("POST", "notebook/job/N", "").answered(500, false);
+    passed("POST", "notebook/job/N/P", "").answered(500, false);
+    assertLines(
+        "ann note.run unknown POST notebook/job/N N /a 500",
+        "ann paragraph.run failed POST notebook/job/N/P P N /a 500");
+  }
+
+  @Test
+  public void hidingTheRunsOfANoteThatExistsIsARefusal() throws IOException {
+    for (String path : List.of("cluster/runs/N", "cluster/runs/missing", "cluster/runs/N/7")) {
+      passed("GET", path, "").answered(404, false);
+    }
+    passed("POST", "cluster/runs/N", "").answered(404, false);
+    passed("POST", "cluster/runs/missing", "").answered(404, false);
+    passed("DELETE", "cluster/runs/N", "").answered(404, false);
+    passed("DELETE", "cluster/runs/N/7", "").answered(404, false);
+    assertLines(
+        "ann request refused GET cluster/runs/N N /a 404",
+        "ann note.run refused POST cluster/runs/N N /a 404",
+        "ann note.run failed POST cluster/runs/missing 404",
+        "ann cluster.change failed DELETE cluster/runs/N N /a 404",
+        "ann note.cancel failed DELETE cluster/runs/N/7 N /a 404");
+  }
+
+  @Test
+  public void onlyAnImportNamesItsNoteInTheBody() throws IOException {
+    passed("POST", "cluster/import", "{'id':'N','path':'/b','text':'secret','dryRun':false}")
+        .answered(200, false);
+    passed("POST", "cluster/later/N", "{'id':'other'}").answered(200, false);
+    assertLines(
+        "ann cluster.change ok POST cluster/import N /b false 200",
+        "ann cluster.change ok POST cluster/later/N N /a 200");
   }
 
   @Test

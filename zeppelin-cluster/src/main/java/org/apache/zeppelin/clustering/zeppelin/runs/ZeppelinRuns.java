@@ -360,6 +360,8 @@ public final class ZeppelinRuns implements LocalRuns {
   public LocalRun open(Run run, Set<String> requested) throws IOException {
     Note note = note(run.noteId());
     if (run.trigger() == Run.Trigger.SCHEDULE) {
+      // The run starts again from its top.
+      onScheduled.accept(run.noteId());
       return wholeNote(note, run, userOfSchedule(note), true, Map.of());
     }
     AuthenticationInfo user = new AuthenticationInfo(run.user(), new HashSet<>(requested), "");
