@@ -107,7 +107,7 @@ public class AuditIT {
     bob = cluster.as(2, "bob", "s3cret-b");
   }
 
-  private static String zeppelinsLog4j() throws IOException {
+  static String zeppelinsLog4j() throws IOException {
     String release = System.getProperty("cluster.zeppelin", "");
     Path home = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
     return Files.readString(home.resolve("conf/log4j.properties"));
@@ -123,7 +123,7 @@ public class AuditIT {
   @Before
   public void skipEarlierLines() throws IOException {
     for (int server = 1; server <= 2; server++) {
-      skipped[server - 1] = file(server).size();
+      skipped[server - 1] = file(dir, server).size();
       NAMES.put("localhost:" + cluster.raftPort(server), String.valueOf(server));
     }
   }
@@ -390,7 +390,7 @@ public class AuditIT {
   }
 
   /** The complete lines of a server. */
-  private static List<String> file(int server) throws IOException {
+  static List<String> file(Path dir, int server) throws IOException {
     String text = Files.readString(dir.resolve("n" + server + "/logs/zeppelin.log.audit"));
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().collect(Collectors.toList());
   }
@@ -399,7 +399,7 @@ public class AuditIT {
   private List<String> allLines() throws IOException {
     List<String> lines = new ArrayList<>();
     for (int server = 1; server <= 2; server++) {
-      List<String> file = file(server);
+      List<String> file = file(dir, server);
       for (String line : file.subList(skipped[server - 1], file.size())) {
         assertFalse(line, line.contains(SECRET));
         assertTrue(line, line.matches("\\{[ -#%-~]+}"));

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.apache.zeppelin.clustering.real.Visitor.body;
 import static org.apache.zeppelin.clustering.real.Visitor.expect;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +64,13 @@ public abstract class CompanyLogin {
   public void plan() throws Exception {
     usualTrust = SSLContext.getDefault();
     dir = folder.newFolder("cluster").toPath();
-    cluster = RealCluster.plan(dir, SERVERS, Map.of());
+    Path log4j =
+        Files.writeString(
+            dir.resolveSibling("log4j.properties"),
+            AuditIT.zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
+    cluster =
+        RealCluster.plan(
+            dir, SERVERS, Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j));
     key = dir.resolveSibling("key.pem");
     certificate = dir.resolveSibling("certificate.pem");
     openssl(
@@ -236,5 +244,45 @@ public abstract class CompanyLogin {
       expect(200, other.get(url + "/api/notebook/" + note));
     }
     return logout;
+  }
+
+  /**
+   * Compares all logins and logouts in the audit logs, including that of a killed server.
+   *
+   * @param wanted the user, action and outcome of each, sorted
+   */
+  void assertAudited(List<String> wanted, String... secrets) throws Exception {
+    // Some lines are written just after the answer.
+    assertEquals(
+        wanted,
+        cluster.await("the audit log", this::auditedLogins, all -> all.size() >= wanted.size()));
+    for (String line : auditLines()) {
+      assertFalse(line, line.contains(SECRET));
+      for (String secret : secrets) {
+        assertFalse(line, line.contains(secret));
+      }
+    }
+  }
+
+  private List<String> auditedLogins() throws IOException {
+    List<String> logins = new ArrayList<>();
+    for (String line : auditLines()) {
+      JsonObject fields = new Gson().fromJson(line, JsonObject.class);
+      String action = fields.get("action").getAsString();
+      if (action.equals("login") || action.equals("logout")) {
+        String user = fields.has("user") ? fields.get("user").getAsString() : "?";
+        logins.add(user + " " + action + " " + fields.get("outcome").getAsString());
+      }
+    }
+    Collections.sort(logins);
+    return logins;
+  }
+
+  private List<String> auditLines() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int server = 1; server <= SERVERS; server++) {
+      lines.addAll(AuditIT.file(dir, server));
+    }
+    return lines;
   }
 }

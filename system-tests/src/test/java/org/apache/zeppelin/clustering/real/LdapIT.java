@@ -49,6 +49,12 @@ public class LdapIT extends CompanyLogin {
     assertRolesDecide(note, ann, bob, eve);
 
     assertCookie(assertLogoutCountsEverywhere(ann, bob, note), "deleteMe", "Max-Age=0");
+    assertAudited(
+        List.of(
+            "ann login ok", "ann login refused", "ann logout ok", "bob login ok", "eve login ok"),
+        "of-ann",
+        bob.cookie(COOKIE),
+        ticket(bob, front).get("ticket").getAsString());
   }
 
   private HttpResponse<String> logIn(Visitor visitor, String user) throws Exception {

@@ -80,7 +80,15 @@ public class OidcIT extends CompanyLogin {
 
     assertLogoutCountsEverywhere(ann, bob, note);
     assertVisitorsAreLimited(url(lost % SERVERS + 1), bob);
-    assertNotOnDisk(TOKEN, bob.cookie(COOKIE), request.replaceAll(".*nonce=([^&]*).*", "$1"));
+    String nonce = request.replaceAll(".*nonce=([^&]*).*", "$1");
+    assertNotOnDisk(TOKEN, bob.cookie(COOKIE), nonce);
+    // Bob has used two browsers. The logins that were only begun have no line.
+    assertAudited(
+        List.of("ann login ok", "ann logout ok", "bob login ok", "bob login ok", "eve login ok"),
+        TOKEN,
+        bob.cookie(COOKIE),
+        nonce,
+        callback.uri().toString().replaceAll(".*[?&]code=([^&]*).*", "$1"));
   }
 
   @Test
