@@ -123,7 +123,14 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             () -> notices.current().map(Notices.Notice::text),
             gateways.audit().messages());
     this.noteRuns =
-        new ZeppelinRuns(services, zeppelin, notebook, gateways.rights(), logins::roles, gateways.audit()::scheduledRun, this);
+        new ZeppelinRuns(
+            services,
+            zeppelin,
+            notebook,
+            gateways.rights(),
+            logins::roles,
+            gateways.audit()::scheduledRun,
+            this);
     this.recovery =
         new Recovery(
             interpreters.cluster(),

@@ -75,7 +75,8 @@ public final class ScheduledNotes implements AutoCloseable {
             jobs,
             zone,
             runs,
-            this::due);
+            this::due,
+            this::begun);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -89,6 +90,15 @@ public final class ScheduledNotes implements AutoCloseable {
 
   private long due(String noteId) {
     return firings.due(noteId);
+  }
+
+  /** A continued run may send its first paragraph only after its firing has ended. */
+  private void begun(String noteId) {
+    try {
+      firings.begins(noteId);
+    } catch (IOException e) {
+      LOGGER.info("Firing of a continued run not marked as begun note={}", noteId, e);
+    }
   }
 
   private static CronNoteClaims ownership(OpenNotes open) {

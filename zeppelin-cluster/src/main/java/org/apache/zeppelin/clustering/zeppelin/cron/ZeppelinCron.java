@@ -8,6 +8,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -44,9 +45,11 @@ final class ZeppelinCron implements LocalCron {
   private final ScheduleZone zone;
   private final ZeppelinRuns runs;
   private final ToLongFunction<String> due;
+  private final Consumer<String> begun;
 
   /**
    * @param due returns the scheduled time of the firing that this server has taken for a note
+   * @param begun commits that the run of that firing has begun
    */
   ZeppelinCron(
       ZeppelinRelease zeppelin,
@@ -57,7 +60,8 @@ final class ZeppelinCron implements LocalCron {
       QuartzJobs jobs,
       ScheduleZone zone,
       ZeppelinRuns runs,
-      ToLongFunction<String> due) {
+      ToLongFunction<String> due,
+      Consumer<String> begun) {
     this.zeppelin = zeppelin;
     this.configuration = configuration;
     this.notebook = notebook;
@@ -67,6 +71,7 @@ final class ZeppelinCron implements LocalCron {
     this.zone = zone;
     this.runs = runs;
     this.due = due;
+    this.begun = begun;
   }
 
   @Override
@@ -131,7 +136,7 @@ final class ZeppelinCron implements LocalCron {
 
   /** Returns the result for Zeppelin's metric of scheduled jobs. */
   String runWithResult(String noteId) {
-    return runs.runScheduled(noteId, due.applyAsLong(noteId));
+    return runs.runScheduled(noteId, due.applyAsLong(noteId), begun);
   }
 
   @Override
