@@ -403,7 +403,8 @@
     <name>zeppelin.cluster.runs.history.count</name>
     <value>20</value>
     <description>How many ended runs of each note the cluster keeps, including skipped and missed
-      ones. Every server has them in memory, with about 1 KB for each.</description>
+      ones. The last failure stays until a run succeeds. Every server has them in memory, with
+      about 1 KB for each.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.parameters.max.bytes</name>

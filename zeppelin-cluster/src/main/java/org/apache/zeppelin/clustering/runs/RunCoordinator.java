@@ -288,7 +288,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } else if (local.owns(noteId)) {
       // A server that claims a note continues its run itself. A drain needs time to release it.
       if (checks >= CHECKS_UNTIL_ANY || RunEntries.state(entry.get()).driver.isEmpty()) {
-        resume(noteId);
+        resume(noteId, checks);
       }
     } else if (checks >= CHECKS_UNTIL_FAILED) {
       RunState state = RunEntries.state(entry.get());
@@ -344,13 +344,17 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Continues the run of a note that this server owns, if it has one. Does not block. */
   public void resume(String noteId) {
+    resume(noteId, 0);
+  }
+
+  private void resume(String noteId, int checks) {
     if (entries.present(noteId).isPresent()
         && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null) {
-      soon(executor, () -> takeOver(noteId));
+      soon(executor, () -> takeOver(noteId, checks));
     }
   }
 
-  private void takeOver(String noteId) {
+  private void takeOver(String noteId, int checks) {
     Optional<Entry> entry = entries.present(noteId);
     Runnable driving = null;
     try {
@@ -361,7 +365,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Run not continued note={}", noteId, e);
-      if (local.owns(noteId)) {
+      // Only a driver recovers the sent paragraph and stops the processes, so the checks retry.
+      if (local.owns(noteId)
+          && (checks >= CHECKS_UNTIL_FAILED || RunEntries.state(entry.get()).driver.isEmpty())) {
         fail(entry.get(), "The run was not continued: " + e.getMessage());
       }
     } finally {

@@ -15,8 +15,10 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.slf4j.Logger;
@@ -64,6 +66,9 @@ final class RunDriver implements RunControl {
 
   /** Why the paragraph was not sent to a new process; null if there is no such reason. */
   private volatile String replaced;
+
+  /** The process of the paragraph that is being executed; null until it is known. */
+  private volatile RunningProcess target;
 
   RunDriver(
       Metadata metadata,
@@ -162,7 +167,7 @@ final class RunDriver implements RunControl {
 
   private Step recover() {
     recovering = true;
-    Step step = local.recover(state.sent, this);
+    Step step = unlessStopped(local.recover(state.sent, this));
     recovering = false;
     if (state.certain || arrived || step.kind() == Step.Kind.LOST || left()) {
       return step;
@@ -181,7 +186,8 @@ final class RunDriver implements RunControl {
         left = true;
         return;
       }
-      Step step = local.execute(paragraph(), this);
+      target = null;
+      Step step = unlessStopped(local.execute(paragraph(), this));
       if (replaced != null && !left()) {
         local.report(paragraph(), replaced);
         step = new Step(Step.Kind.LOST, replaced);
@@ -192,6 +198,31 @@ final class RunDriver implements RunControl {
       mayLeave = true;
     }
     end(position < plan.paragraphs().size() ? new Step(Step.Kind.ABORTED, "") : Step.DONE);
+  }
+
+  /** The stop of a process aborts its paragraphs. That is a failure, and no user's cancel. */
+  private Step unlessStopped(Step step) {
+    RunningProcess process = target;
+    if (step.kind() != Step.Kind.ABORTED || process == null || isRunning(process)) {
+      return step;
+    }
+    return new Step(
+        Step.Kind.ERROR, "Interpreter process " + process.interpreterGroupId() + " was stopped");
+  }
+
+  private boolean isRunning(RunningProcess process) {
+    String key = Keys.process(process.interpreterGroupId());
+    Optional<Entry> entry;
+    try {
+      entry = Blocking.await(metadata.get(key));
+    } catch (MetadataException e) {
+      LOGGER.debug("Process of a run read from this server's copy {}", process, e);
+      entry = metadata.local().get(key);
+    }
+    return entry
+        .filter(present -> present.getEpoch() == process.epoch())
+        .filter(present -> present.getValue().getProcess().getState() == ProcessState.RUNNING)
+        .isPresent();
   }
 
   /** The paragraph at the position; empty at the end of the plan. */
@@ -259,6 +290,7 @@ final class RunDriver implements RunControl {
   @Override
   public synchronized void sends(String started, boolean first, RunningProcess process)
       throws IOException {
+    target = process;
     if (recovering) {
       return;
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -117,14 +118,34 @@ final class RunEntries {
     return commands;
   }
 
-  /** Also removes the oldest runs. */
+  /** Also removes the oldest runs, but no failure that must still be reported. */
   List<Command> addToHistory(Run run) {
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.set(key(run), 0, value(run, "")));
-    ended(run.noteId()).stream()
-        .skip(kept - 1L)
-        .forEach(old -> commands.add(EntryCommands.remove(old.getKey())));
+    List<Run> runs = new ArrayList<>(history(run.noteId()));
+    runs.add(0, run);
+    Set<String> staying = new TreeSet<>(Set.of(key(run)));
+    failures(runs).limit(1).map(RunEntries::key).forEach(staying::add);
+    failures(runs)
+        .filter(failure -> failure.trigger() == Run.Trigger.SCHEDULE)
+        .limit(1)
+        .map(RunEntries::key)
+        .forEach(staying::add);
+    for (Run old : runs) {
+      if (staying.size() < kept) {
+        staying.add(key(old));
+      } else if (!staying.contains(key(old))) {
+        commands.add(EntryCommands.remove(key(old)));
+      }
+    }
     return commands;
+  }
+
+  /** The failed and missed runs since the last success. Both have the newest run first. */
+  private static Stream<Run> failures(List<Run> runs) {
+    return runs.stream()
+        .takeWhile(run -> run.outcome() != Run.Outcome.SUCCEEDED)
+        .filter(run -> run.outcome() == Run.Outcome.FAILED || run.outcome() == Run.Outcome.MISSED);
   }
 
   /** Removes all entries of a note. Returns no commands if it has none. */

@@ -46,7 +46,7 @@ public final class TestNode {
   private final DeferredService service;
   final RpcServer rpc;
   public final RpcClients clients;
-  final InterpreterCluster cluster;
+  public final InterpreterCluster cluster;
   final FakeWorld.Local local;
   private final Supplier<TestNode> nextLife;
   private NoteCalls notes;

@@ -19,11 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
+import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -51,6 +55,7 @@ public class RunCoordinatorTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final List<Run> ended = new CopyOnWriteArrayList<>();
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger failingReads = new AtomicInteger();
 
   @BeforeClass
   public static void up() throws Exception {
@@ -71,7 +76,7 @@ public class RunCoordinatorTest {
       when(local.listed(anyString())).then(call -> !removed.contains(call.<String>getArgument(0)));
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
       when(local.open(any(), any())).then(call -> new Paragraphs(2));
-      when(local.reopen(any(), any(), any())).then(call -> new Paragraphs(0));
+      when(local.reopen(any(), any(), any())).then(call -> reopen());
       RunCoordinator runs =
           new RunCoordinator(
               node.metadata,
@@ -82,6 +87,13 @@ public class RunCoordinatorTest {
       runs.addListener(ended::add);
       servers.add(runs);
     }
+  }
+
+  private LocalRun reopen() throws IOException {
+    if (failingReads.getAndDecrement() > 0) {
+      throw new IOException("unreadable");
+    }
+    return new Paragraphs(0);
   }
 
   @After
@@ -95,6 +107,7 @@ public class RunCoordinatorTest {
   private class Paragraphs implements LocalRun {
     private final int count;
     volatile boolean lost;
+    RunningProcess process;
 
     Paragraphs(int count) {
       this.count = count;
@@ -115,7 +128,7 @@ public class RunCoordinatorTest {
     @Override
     public Step execute(String paragraphId, RunControl control) {
       try {
-        control.sends("now", false, null);
+        control.sends("now", false, process);
         sent.add(paragraphId);
         return result(paragraphId);
       } catch (IOException e) {
@@ -246,6 +259,87 @@ public class RunCoordinatorTest {
           servers.forEach(RunCoordinator::sweep);
           return !servers.get(0).notesWithHistory().contains(note);
         });
+  }
+
+  private List<Run.Outcome> historyAfter(Run.Trigger trigger, Run.Outcome outcome)
+      throws Exception {
+    RunCoordinator owner = servers.get(0);
+    Run.Builder run = owner.newRun(note, trigger, "ann");
+    owner.notStarted(run, outcome, "reason");
+    TestNodes.await("the run in the history", () -> owner.find(note, run.build().id()).isPresent());
+    return owner.history(note).stream().map(Run::outcome).collect(Collectors.toList());
+  }
+
+  @Test
+  public void theLastFailureStaysInTheHistoryUntilARunSucceeds() throws Exception {
+    Run.Outcome skipped = Run.Outcome.SKIPPED;
+    historyAfter(Run.Trigger.SCHEDULE, Run.Outcome.MISSED);
+    historyAfter(Run.Trigger.REST, Run.Outcome.FAILED);
+    for (int i = 0; i < KEPT; i++) {
+      historyAfter(Run.Trigger.SCHEDULE, skipped);
+    }
+
+    assertEquals(
+        List.of(skipped, Run.Outcome.FAILED, Run.Outcome.MISSED),
+        historyAfter(Run.Trigger.SCHEDULE, skipped));
+    historyAfter(Run.Trigger.REST, Run.Outcome.SUCCEEDED);
+    assertEquals(
+        List.of(skipped, Run.Outcome.SUCCEEDED, skipped),
+        historyAfter(Run.Trigger.SCHEDULE, skipped));
+  }
+
+  private Run abortedIn(RunningProcess target) throws IOException {
+    Paragraphs paragraphs =
+        new Paragraphs(2) {
+          @Override
+          Step result(String id) {
+            return new Step(Step.Kind.ABORTED, "");
+          }
+        };
+    paragraphs.process = target;
+    return run(paragraphs).get();
+  }
+
+  @Test
+  public void anAbortIsAFailureOnlyIfTheProcessWasStopped() throws Exception {
+    GroupRequest request = new GroupRequest(note, "md", "md", "ann", note, Map.of(), Set.of());
+    RunningProcess process = NODES.get(0).cluster.find(request, mock(WaitListener.class));
+
+    assertEquals(Run.Outcome.CANCELLED, abortedIn(process).outcome());
+    NODES.get(0).cluster.stop(process.interpreterGroupId());
+    Run run = abortedIn(process);
+
+    assertEquals(Run.Outcome.FAILED, run.outcome());
+    assertTrue(run.error(), run.error().endsWith(" was stopped"));
+  }
+
+  private Run continuedAfterFailingReads(int count) throws Exception {
+    abandon();
+    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+    failingReads.set(count);
+    EntryValue claim = EntryValue.note(new NoteEntry("owner:6000", "session"));
+    Blocking.await(
+        NODES.get(0).metadata.commit(List.of(EntryCommands.set(Keys.note(note), 0, claim))));
+    TestNodes.await(
+        "the end of the run",
+        () -> {
+          servers.get(0).checkAll();
+          return ended.stream().anyMatch(run -> run.noteId().equals(note));
+        });
+    return ended.stream().filter(run -> run.noteId().equals(note)).findFirst().get();
+  }
+
+  @Test
+  public void aRunGoesOnAfterItsNoteWasUnreadableOnce() throws Exception {
+    assertEquals(Run.Outcome.SUCCEEDED, continuedAfterFailingReads(1).outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
+  }
+
+  @Test
+  public void aRunFailsIfItsNoteStaysUnreadable() throws Exception {
+    assertEquals(
+        "The run was not continued: unreadable",
+        continuedAfterFailingReads(Integer.MAX_VALUE).error());
   }
 
   @Test
