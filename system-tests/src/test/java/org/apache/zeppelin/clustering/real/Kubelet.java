@@ -44,6 +44,9 @@ final class Kubelet {
   /** What has gone wrong in the background. */
   final List<Object> faults = new CopyOnWriteArrayList<>();
 
+  /** The name of the pod, for each restart of a container. A real kubelet delays these. */
+  final List<String> restarts = new CopyOnWriteArrayList<>();
+
   /** A pod whose name DNS does not publish. */
   volatile String hidden = "";
 
@@ -132,8 +135,8 @@ final class Kubelet {
       }
       if (grace != null) {
         pod.delete(grace.getAsLong());
-      }
-      if (!staleFiles) {
+      } else if (!staleFiles) {
+        // A kubelet does not update the files of a pod that stops.
         project(each.getValue(), "configMap", "name", maps);
       }
     }
@@ -166,7 +169,7 @@ final class Kubelet {
     PlayedPod played = new PlayedPod(api, dir, pod, NET + started, volumes);
     pods.put(text(pod, "metadata.uid"), played);
     publishNames();
-    new Thread(() -> played.run(faults::add), name).start();
+    new Thread(() -> played.run(faults::add, () -> restarts.add(name)), name).start();
   }
 
   private Path files(JsonObject pod, JsonObject volume) {

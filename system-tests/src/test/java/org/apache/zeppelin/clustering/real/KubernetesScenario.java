@@ -57,6 +57,7 @@ final class KubernetesScenario {
   private final Map<String, String> settings = new TreeMap<>();
   private ZeppelinClient user = client(Map.of());
   private String identity;
+  private List<String> expectedRestarts = List.of();
 
   private KubernetesScenario(Path dir) throws IOException {
     this.dir = dir;
@@ -309,6 +310,17 @@ final class KubernetesScenario {
     List<PlayedPod> before = pods(3);
     kubectl("scale", "statefulset", "zeppelin", "--replicas=4");
     awaitLog(4, "waits to be added");
+    user.await(
+        "the name of the unlisted pod",
+        () -> Files.readString(kubelet.hosts()),
+        hosts -> hosts.contains("zeppelin-3" + SUFFIX));
+    // The leader adds before it removes. So its refusal shows that it has passed over the new pod.
+    String refusal = "Members do not follow their file, retrying reasons=[Server " + id(3);
+    assertFalse(logs(before).contains(refusal));
+    Map<String, String> list = Map.of("members", String.join("\n", ids(2)));
+    kubectl("patch", "configmap", "zeppelin", "--patch=" + new Gson().toJson(Map.of("data", list)));
+    user.await(
+        "the refusal to remove a server in use", () -> logs(before).contains(refusal), is -> is);
     assertEquals(ids(3), members());
     upgrade(5, "--force-conflicts");
     check("three to five", 5);
@@ -330,6 +342,7 @@ final class KubernetesScenario {
   }
 
   private void removedServersReturn() throws IOException, InterruptedException {
+    expectedRestarts = List.of("zeppelin-3", "zeppelin-4");
     upgrade(5);
     awaitLog(4, "its data were moved to /data/server.removed-");
     check("five again", 5);
@@ -343,6 +356,7 @@ final class KubernetesScenario {
   /** Three of five pods are to stop. At least one of them has to wait until members are removed. */
   private void scalingByHandKeepsTheMajority() throws IOException, InterruptedException {
     List<PlayedPod> before = pods(5);
+    user.post(1, "/cluster/leader", Map.of("server", id(5)));
     kubectl("scale", "statefulset", "zeppelin", "--replicas=2");
     for (PlayedPod pod : before.subList(2, 5)) {
       user.await(
@@ -396,6 +410,10 @@ final class KubernetesScenario {
     }
     write(step, servers);
     assertEquals(List.of(), kubelet.faults);
+    assertEquals(
+        step + ": restarts of containers",
+        expectedRestarts,
+        kubelet.restarts.stream().sorted().collect(Collectors.toList()));
     say(step);
   }
 
@@ -412,6 +430,14 @@ final class KubernetesScenario {
         .filter(endpoint -> text(endpoint, "conditions.ready").equals("true"))
         .map(endpoint -> text(endpoint, "targetRef.name"))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static String logs(List<PlayedPod> pods) throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (PlayedPod pod : pods) {
+      all.append(pod.log());
+    }
+    return all.toString();
   }
 
   private static void assertDrained(PlayedPod pod) throws IOException {

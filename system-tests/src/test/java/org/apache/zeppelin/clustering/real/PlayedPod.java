@@ -101,8 +101,8 @@ final class PlayedPod {
     }
   }
 
-  /** Returns when the pod has ended. Restarts a container that ends by itself. */
-  void run(Consumer<Object> faults) {
+  /** Returns when the pod has ended. Restarts a container that ends by itself, and reports that. */
+  void run(Consumer<Object> faults, Runnable restarted) {
     try {
       Shell.run("ip", "netns", "add", network);
       Shell.run(
@@ -112,6 +112,9 @@ final class PlayedPod {
       Shell.run("ip", "-n", network, "link", "set", "eth0", "up");
       Shell.run("ip", "-n", network, "link", "set", "lo", "up");
       do {
+        if (process != null) {
+          restarted.run();
+        }
         report(false);
         process = start(containerCommand());
         watch();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -32,16 +33,24 @@ public final class DrainFile implements Runnable {
   private final Metadata metadata;
   private final Servers servers;
   private final BooleanSupplier member;
+  private final Consumer<String> lead;
   private String reported = "";
 
   /**
    * @param member false before this server has joined the cluster, and after it has left
+   * @param lead makes a voter the leader
    */
-  public DrainFile(Path file, Metadata metadata, Servers servers, BooleanSupplier member) {
+  public DrainFile(
+      Path file,
+      Metadata metadata,
+      Servers servers,
+      BooleanSupplier member,
+      Consumer<String> lead) {
     this.file = file;
     this.metadata = metadata;
     this.servers = servers;
     this.member = member;
+    this.lead = lead;
   }
 
   @Override
@@ -96,9 +105,14 @@ public final class DrainFile implements Runnable {
     Membership members = metadata.status().members();
     long voters =
         staying.stream().filter(server -> members.votes(server.id()) && hasNotes(server)).count();
-    return members.votes(self) && voters < members.majority()
-        ? Optional.of("no majority of the voters would be online with all notes")
-        : Optional.empty();
+    if (!members.votes(self) || voters >= members.majority()) {
+      return Optional.empty();
+    }
+    // A pod that stops gets no new file of members, so it would remove nobody as the leader.
+    if (metadata.status().leading()) {
+      staying.stream().map(ServerView::id).filter(members::votes).findFirst().ifPresent(lead);
+    }
+    return Optional.of("no majority of the voters would be online with all notes");
   }
 
   private Drain processes() throws IOException {

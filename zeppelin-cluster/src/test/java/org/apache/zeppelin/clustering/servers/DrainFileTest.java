@@ -47,6 +47,7 @@ public class DrainFileTest {
   private final Servers servers = mock(Servers.class);
   private final Map<String, Drain> drains = new HashMap<>();
   private final Set<String> incomplete = new HashSet<>();
+  private final List<String> leaders = new ArrayList<>();
   private List<String> unreachable = List.of();
   private boolean member = true;
   private int runs;
@@ -56,7 +57,7 @@ public class DrainFileTest {
   public void fiveVoters() {
     Membership members = Membership.of(ALL, List.of());
     when(metadata.status())
-        .thenAnswer(call -> new MetadataStatus(Optional.empty(), 1, false, members, unreachable));
+        .thenAnswer(call -> new MetadataStatus(Optional.empty(), 1, true, members, unreachable));
     when(metadata.list(anyString())).thenReturn(CompletableFuture.completedFuture(List.of()));
     when(servers.id()).thenAnswer(call -> self);
     when(servers.list())
@@ -77,7 +78,7 @@ public class DrainFileTest {
   private boolean mayStop(String server, String content) throws IOException {
     self = server;
     Path file = Files.writeString(folder.getRoot().toPath().resolve("drain"), content);
-    new DrainFile(file, metadata, servers, () -> member).run();
+    new DrainFile(file, metadata, servers, () -> member, leaders::add).run();
     return !Files.exists(file);
   }
 
@@ -90,6 +91,13 @@ public class DrainFileTest {
     assertFalse(mayStop("a", "restart\n"));
     runs = 0;
     assertTrue(mayStop("a", "restart\n"));
+  }
+
+  @Test
+  public void aLeaderThatHasToWaitLetsAServerLeadThatStays() throws IOException {
+    ALL.subList(0, 3).forEach(server -> drains.put(server, Drain.STAY));
+    assertFalse(mayStop("a", "stay"));
+    assertEquals(List.of("d"), leaders);
   }
 
   @Test

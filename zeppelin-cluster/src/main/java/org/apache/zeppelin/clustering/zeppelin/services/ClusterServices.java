@@ -233,7 +233,12 @@ public final class ClusterServices {
 
   private void watchDrainFile(Path file) {
     DrainFile drain =
-        new DrainFile(file, metadata, servers, () -> joined && metadataServer.problem().isEmpty());
+        new DrainFile(
+            file,
+            metadata,
+            servers,
+            () -> joined && metadataServer.problem().isEmpty(),
+            members()::lead);
     DaemonThreads.repeat(drainTimer, drain, 0, DRAIN_FILE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
