@@ -52,6 +52,9 @@ for up:
   --netns NAME     server n and its interpreter processes run in the network namespace NAMEn of
                    ip-netns(8)
   --fresh          first delete the files of an earlier cluster in DIR
+for up and start (a later start does not remember them; both may be repeated):
+  --env NAME=VALUE  environment variable of the servers, which inherit no ZEPPELIN_ variable
+  --cgroup DIR      the servers and their interpreter processes run in this control group
 for down:
   --kill           kill all processes (SIGKILL); without it, the last servers wait 10 s for a majority
 for status:
@@ -92,6 +95,8 @@ follow=false
 processes=stay
 wait_seconds=900
 set_options=()
+variables=()
+cgroups=()
 start_seconds=180
 
 # ---- The files of a cluster: DIR/cluster (options of "up"), DIR/module, DIR/interpreter,
@@ -388,7 +393,7 @@ is_built_in() {
 }
 
 start_server() {
-  local n=$1 here java=java class_path log options=() variable pid within=() module
+  local n=$1 here java=java class_path log options=() variable pid within=() module group
   here=$(server_dir "$n")
   [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
   command -v "$java" >/dev/null || fail "$java not found: install JDK 17, or set JAVA_HOME"
@@ -408,8 +413,12 @@ start_server() {
     "-Dzeppelin.log.file=$log"
   )
   [[ -z $netns ]] || within=(nsenter "--net=/run/netns/$netns$n")
+  ((${#variables[@]} == 0)) || within+=(env "${variables[@]}")
   (
     cd "$here"
+    for group in ${cgroups[@]+"${cgroups[@]}"}; do
+      printf '%d\n' "$BASHPID" >"$group/cgroup.procs"
+    done
     local intp_mem=${ZEPPELIN_INTP_MEM:--Xmx256m} intp_options=${ZEPPELIN_INTP_JAVA_OPTS:-}
     intp_options=${intp_options//'{n}'/$n}
     # Variables of the caller would override zeppelin-site.xml.
@@ -764,7 +773,8 @@ main() {
   while (($#)); do
     case $command:$1 in
       drain:--wait | *:--dir | up:--servers | up:--port | up:--zeppelin | up:--shiro | up:--set | \
-        up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module)
+        up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module | \
+        up:--env | start:--env | up:--cgroup | start:--cgroup)
         (($# > 1)) || fail "$1 needs a value"
         ;;
     esac
@@ -783,6 +793,14 @@ main() {
       up:--names) names=$2 && shift ;;
       up:--netns) netns=$2 && shift ;;
       up:--fresh) fresh=true ;;
+      up:--env | start:--env)
+        [[ $2 == [A-Za-z_]*=* ]] || fail "--env $2: it should be NAME=VALUE"
+        variables+=("$2") && shift
+        ;;
+      up:--cgroup | start:--cgroup)
+        [[ -w $2/cgroup.procs ]] || fail "--cgroup $2: it is no control group that you may enter"
+        cgroups+=("$(cd -- "$2" && pwd)") && shift
+        ;;
       down:--kill) kill=true ;;
       status:--json) json=true ;;
       logs:--follow) follow=true ;;
