@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -242,15 +241,12 @@ public class SurroundingsIT {
     certificate(keys);
     Map<String, String> settings = new HashMap<>(https(keys));
     settings.put("zeppelin.server.addr", ELSEWHERE);
-    // dev/cluster.sh passes no variables to a server.
-    String[] variable = dropIn("Environment").split("=", 2);
-    settings.put(variable[0].toLowerCase(Locale.ROOT).replace('_', '.'), variable[1]);
     String pid = cluster.run(1, "%sample pid").success();
     String layout = Files.readString(dir.resolve("cluster"));
     try {
       // The script waits for the server at this address.
       Files.writeString(dir.resolve("cluster"), layout.replace("127.0.0.1\n", ELSEWHERE + "\n"));
-      startThird(ELSEWHERE, settings);
+      startThird(ELSEWHERE, settings, "--env", dropIn("Environment"));
     } finally {
       Files.writeString(dir.resolve("cluster"), layout);
     }
@@ -415,8 +411,9 @@ public class SurroundingsIT {
     cluster.awaitReadiness(2, 200, "");
   }
 
-  /** Starts server 3 with the module's ports at this address. */
-  private void startThird(String address, Map<String, String> settings) throws Exception {
+  /** Starts server 3 with the module's ports at this address, and options of dev/cluster.sh. */
+  private void startThird(String address, Map<String, String> settings, String... options)
+      throws Exception {
     Map<String, String> all = new HashMap<>(settings);
     all.put("zeppelin.cluster.bind", address);
     String text = site;
@@ -429,7 +426,9 @@ public class SurroundingsIT {
     }
     Files.writeString(conf(3).resolve("zeppelin-site.xml"), text);
     resolve(address + " node3");
-    cluster.script("start", "3");
+    List<String> command = new ArrayList<>(List.of("start", "3"));
+    command.addAll(List.of(options));
+    cluster.script(command.toArray(new String[0]));
     thirdRuns = true;
   }
 
