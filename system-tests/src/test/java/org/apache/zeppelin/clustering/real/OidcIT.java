@@ -23,7 +23,7 @@ import org.junit.Test;
 
 /**
  * conf/shiro-oidc.ini with the libraries of conf/oidc-libraries.xml, glewlwyd, and HAProxy, which
- * ends TLS.
+ * ends TLS. The servers behind HAProxy have a context path.
  */
 public class OidcIT extends CompanyLogin {
 
@@ -33,15 +33,19 @@ public class OidcIT extends CompanyLogin {
   private static final String TOKEN = "eyJ0eXAiOi";
 
   private Glewlwyd provider;
+  private String context = "";
+
+  /** Zeppelin serves it outside the context path. */
   private String otherInterface = "/classic";
 
   @Override
   String url(int server) {
-    return cluster.url(server);
+    return cluster.url(server) + context;
   }
 
   @Test
   public void usersOfTheProviderWorkOnAllServers() throws Exception {
+    context = "/team/zeppelin";
     Path both = key.resolveSibling("both.pem");
     Files.writeString(both, Files.readString(certificate) + Files.readString(key));
     Balancer haproxy =
@@ -51,9 +55,17 @@ public class OidcIT extends CompanyLogin {
                 cluster,
                 SERVERS,
                 folder.newFolder().toPath(),
-                text -> text.replaceFirst("bind 127.*", "$0 ssl crt " + both)));
-    front = haproxy.url().replace("http:", "https:");
-    start(SERVERS, "--set", "zeppelin.cluster.login.begun.writes.per.minute=40");
+                text ->
+                    text.replaceFirst("bind 127.*", "$0 ssl crt " + both)
+                        .replace("uri /health", "uri " + context + "/health")));
+    String origin = haproxy.url().replace("http:", "https:");
+    front = origin + context;
+    start(
+        SERVERS,
+        "--set",
+        "zeppelin.server.context.path=" + context,
+        "--set",
+        "zeppelin.cluster.login.begun.writes.per.minute=40");
     awaitRoundRobin();
 
     Visitor ann = new Visitor();
@@ -64,7 +76,7 @@ public class OidcIT extends CompanyLogin {
     assertEquals(front + FIRST_PAGE, location(302, callback));
     assertNotEquals(server(begin), server(callback));
     Visitor bob = logIn("bob", front, front);
-    Visitor eve = logIn("eve", front + otherInterface, front);
+    Visitor eve = logIn("eve", origin + otherInterface, front);
     assertACallbackNeedsItsOwnBrowser();
 
     int lost = server(callback);
