@@ -63,7 +63,8 @@ launcher:
   # Empty: the image of the servers.
   image: ""
 
-# For the Prometheus Operator.
+# For the Prometheus Operator. The chart refuses it with zeppelin.ssl, because Prometheus calls
+# addresses that no certificate names.
 serviceMonitor:
   enabled: false
   interval: 15s
