@@ -286,6 +286,57 @@ public class ContinuedRunsIT {
   }
 
   @Test
+  public void aDrainThatRestartsProcessesKeepsThoseOfARun() throws Exception {
+    String drained = ann.server(1, 1).get("id").getAsString();
+    String drain = "/cluster/servers/" + drained + "/drain";
+    startProcess("idle", drained);
+    Counted note = new Counted(2, "", "%idle set colour green");
+    note.add("%idle get colour");
+    ann.post(2, "/notebook/job/" + note.id, null);
+    note.awaitParagraph("2");
+    // Its end shows that the drain has stopped the processes that are not in use.
+    startProcess("unused", drained);
+
+    ann.post(1, drain, Map.of("processes", "restart"));
+    try {
+      awaitEndOfProcess("unused");
+      note.pass("2");
+      note.pass("4");
+
+      note.assertEnds("owner position=7 outcome=SUCCEEDED");
+      assertTrue(note.result(2, 6), note.result(2, 6).contains("green"));
+      awaitEndOfProcess("idle");
+    } finally {
+      ann.delete(1, drain);
+      ann.awaitOnline(SERVERS);
+      ann.delete(2, "/interpreter/setting/idle");
+      ann.delete(2, "/interpreter/setting/unused");
+    }
+  }
+
+  private static void copySetting(int server, String name) throws Exception {
+    JsonObject setting = ann.setting(server, "sample").deepCopy();
+    setting.remove("id");
+    setting.addProperty("name", name);
+    ann.post(server, "/interpreter/setting", setting);
+  }
+
+  /** Creates a setting, and gives its process to the manager. */
+  private static void startProcess(String setting, String manager) throws Exception {
+    copySetting(2, setting);
+    ann.run(2, "%" + setting + " pid").success();
+    String move = "/cluster/processes/" + setting + "-shared_process/move";
+    ann.post(2, move, Map.of("server", manager));
+  }
+
+  private static void awaitEndOfProcess(String setting) throws Exception {
+    cluster.await(
+        "the end of the process of " + setting,
+        () -> ann.processes(1).toString(),
+        processes -> !processes.contains(setting + "-shared_process"));
+  }
+
+  @Test
   public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
     Ways ways = new Ways(2, 3);
 
@@ -312,10 +363,7 @@ public class ContinuedRunsIT {
     restarted.schedule();
     Counted lost = new Counted(3);
     ann.post(1, "/notebook/job/" + lost.id + "?isolated=true", null);
-    JsonObject setting = ann.setting(3, "sample").deepCopy();
-    setting.remove("id");
-    setting.addProperty("name", "late");
-    ann.post(3, "/interpreter/setting", setting);
+    copySetting(3, "late");
     Counted configured = new Counted(3, "", "%late.conf\ncolour red");
     configured.add("%late property colour");
     ann.post(1, "/notebook/job/" + configured.id, null);

@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -17,6 +19,7 @@ import org.apache.zeppelin.clustering.rpc.RpcClients;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterManagerService;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -54,6 +57,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final RemovedNotes removedNotes;
   private final ProcessChecks checks;
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
+  private volatile Supplier<Set<ProcessRef>> usedByRuns = Set::of;
   private Watch registered;
   private Watch removals;
 
@@ -293,6 +297,11 @@ public final class InterpreterCluster implements AutoCloseable {
     use.stopSetting(settingId);
   }
 
+  /** Sets the source of the processes whose variables the runs of whole notes may still need. */
+  public void keepForRuns(Supplier<Set<ProcessRef>> used) {
+    usedByRuns = used;
+  }
+
   /**
    * Hands over or stops the processes that this server manages and that are not in use. Blocks; for
    * use by one thread.
@@ -302,7 +311,7 @@ public final class InterpreterCluster implements AutoCloseable {
    * @throws MetadataException when the leader does not report what runs
    */
   public int giveAway(Drain drain, boolean all) {
-    return moves.giveAway(drain, all);
+    return moves.giveAway(drain, all, usedByRuns.get());
   }
 
   /** Stops the processes that this server manages, as Zeppelin does when it stops. */

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -70,9 +71,10 @@ final class ProcessMoves {
    * Hands over or stops the processes for which this is possible now. For use by one thread.
    *
    * @param all true to hand over also processes in which something runs; they keep running
+   * @param usedByRuns are not idle, also if no paragraph runs in them
    * @return how many processes this server still manages
    */
-  int giveAway(Drain drain, boolean all) {
+  int giveAway(Drain drain, boolean all, Set<ProcessRef> usedByRuns) {
     List<ManagedProcess> mine = managed.all();
     if (mine.isEmpty()) {
       return 0;
@@ -90,7 +92,9 @@ final class ProcessMoves {
       if (ends && all) {
         stops.add(() -> manager.stop(process, REASON));
       } else if (ends) {
-        if (quiet.quiet(process.interpreterGroupId(), runsBegun, heard, nowMillis)) {
+        String group = process.interpreterGroupId();
+        boolean used = usedByRuns.contains(new ProcessRef(group, process.epoch()));
+        if (quiet.quiet(group, runsBegun, heard, nowMillis) && !used) {
           stops.add(() -> manager.stopIdle(process, runsBegun, REASON));
         }
       } else if (all || !runs.counts().containsKey(process.interpreterGroupId())) {

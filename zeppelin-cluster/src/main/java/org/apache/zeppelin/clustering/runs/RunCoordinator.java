@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -228,7 +229,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     }
   }
 
-  /** A drain that restarts processes would stop those of the run between its paragraphs. */
+  /** A drain that restarts processes waits for the end of the run. */
   private boolean handsOver() {
     return servers.drain().filter(Drain.STAY::equals).isPresent() && !online().isEmpty();
   }
@@ -415,6 +416,14 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         .present(noteId)
         .filter(entry -> RunEntries.state(entry).sent.equals(paragraphId))
         .isPresent();
+  }
+
+  /** The processes to which the present runs of all servers have sent a paragraph. */
+  public Set<ProcessRef> usedProcesses() {
+    return metadata.local().list(RunEntries.STATE).stream()
+        .flatMap(entry -> RunEntries.state(entry).epochs.entrySet().stream())
+        .map(used -> new ProcessRef(used.getKey(), used.getValue()))
+        .collect(Collectors.toSet());
   }
 
   /** True if a run of the note has started for this scheduled time. */

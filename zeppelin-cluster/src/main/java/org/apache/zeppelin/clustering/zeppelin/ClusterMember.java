@@ -254,6 +254,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             .webhook()
             .map(hook -> new Webhook(hook, settings.metadata().clusterName(), tree.local()::path));
     webhook.ifPresent(hook -> runs().addListener(hook::ended));
+    interpreters.cluster().keepForRuns(noteRuns.coordinator()::usedProcesses);
     this.draining =
         new Draining(
             services.servers(),

@@ -13,6 +13,7 @@ import static org.mockito.Mockito.when;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ public class ProcessMovesTest {
   private final ManagedProcess process = process();
   private final List<Consumer<Optional<Drain>>> drainListeners = new ArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
+  private Set<ProcessRef> usedByRuns = Set.of();
   private RunRegistry runs;
   private ProcessMoves moves;
 
@@ -69,7 +71,7 @@ public class ProcessMovesTest {
 
   private boolean stopsAfter(long seconds) {
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
-    moves.giveAway(Drain.RESTART, false);
+    moves.giveAway(Drain.RESTART, false, usedByRuns);
     return process.stopping();
   }
 
@@ -89,6 +91,16 @@ public class ProcessMovesTest {
     assertFalse(stopsAfter(0));
     run();
     assertFalse(stopsAfter(3));
+  }
+
+  @Test
+  public void anIdleProcessStaysWhileTheRunOfANoteUsesIt() {
+    usedByRuns = Set.of(new ProcessRef(GROUP, 5));
+    assertFalse(stopsAfter(0));
+    assertFalse(stopsAfter(60));
+    // Another run has used only an earlier process of the group.
+    usedByRuns = Set.of(new ProcessRef(GROUP, 4));
+    assertTrue(stopsAfter(3));
   }
 
   @Test

@@ -178,6 +178,10 @@ public class RunCoordinatorTest {
 
   /** Loses the owner after it has sent the first of three paragraphs. */
   private void abandon() throws IOException {
+    abandonIn(null);
+  }
+
+  private void abandonIn(RunningProcess target) throws IOException {
     Paragraphs paragraphs =
         new Paragraphs(3) {
           @Override
@@ -186,6 +190,7 @@ public class RunCoordinatorTest {
             return Step.DONE;
           }
         };
+    paragraphs.process = target;
     assertEquals(Optional.empty(), run(paragraphs));
   }
 
@@ -311,6 +316,19 @@ public class RunCoordinatorTest {
 
     assertEquals(Run.Outcome.FAILED, run.outcome());
     assertTrue(run.error(), run.error().endsWith(" was stopped"));
+  }
+
+  @Test
+  public void otherServersKnowTheProcessesOfARunUntilItEnds() throws Exception {
+    RunningProcess process = new RunningProcess(note, 5, "manager", "session", "localhost", 1);
+    RunCoordinator other = servers.get(1);
+
+    abandonIn(process);
+    TestNodes.await("the use", () -> other.usedProcesses().contains(process.ref()));
+
+    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    TestNodes.await("the end of the use", () -> !other.usedProcesses().contains(process.ref()));
   }
 
   private Run continuedAfterFailingReads(int count) throws Exception {
