@@ -211,18 +211,29 @@ final class RunDriver implements RunControl {
   }
 
   private boolean isRunning(RunningProcess process) {
-    String key = Keys.process(process.interpreterGroupId());
-    Optional<Entry> entry;
-    try {
-      entry = Blocking.await(metadata.get(key));
-    } catch (MetadataException e) {
-      LOGGER.debug("Process of a run read from this server's copy {}", process, e);
-      entry = metadata.local().get(key);
-    }
-    return entry
+    return read(Keys.process(process.interpreterGroupId()))
         .filter(present -> present.getEpoch() == process.epoch())
         .filter(present -> present.getValue().getProcess().getState() == ProcessState.RUNNING)
+        .filter(present -> !isOutdated(present))
         .isPresent();
+  }
+
+  /** A change of the setting aborts paragraphs before the manager commits the stop. */
+  private boolean isOutdated(Entry process) {
+    return read(Keys.setting(process.getValue().getProcess().getSettingId()))
+        // The first version only adds a server's setting to the cluster.
+        .filter(setting -> setting.getVersion() > setting.getEpoch())
+        .filter(setting -> setting.getVersion() > process.getEpoch())
+        .isPresent();
+  }
+
+  private Optional<Entry> read(String key) {
+    try {
+      return Blocking.await(metadata.get(key));
+    } catch (MetadataException e) {
+      LOGGER.debug("Entry read from this server's copy key={}", key, e);
+      return metadata.local().get(key);
+    }
   }
 
   /** The paragraph at the position; empty at the end of the plan. */

@@ -31,9 +31,11 @@ import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.Before;
@@ -316,6 +318,27 @@ public class RunCoordinatorTest {
 
     assertEquals(Run.Outcome.FAILED, run.outcome());
     assertTrue(run.error(), run.error().endsWith(" was stopped"));
+  }
+
+  private static long commitSetting(String id, long version) {
+    EntryValue value = EntryValue.setting(new SettingEntry().setJson("{}"));
+    Command command = EntryCommands.set(Keys.setting(id), version, value);
+    return Blocking.await(NODES.get(0).metadata.commit(List.of(command))).getIndex();
+  }
+
+  @Test
+  public void anAbortAfterAChangeOfTheSettingIsAFailureBeforeTheProcessStops() throws Exception {
+    GroupRequest request = new GroupRequest(note, note, "md", "ann", note, Map.of(), Set.of());
+    RunningProcess process = NODES.get(0).cluster.find(request, mock(WaitListener.class));
+
+    long added = commitSetting(note, 0);
+    assertEquals(Run.Outcome.CANCELLED, abortedIn(process).outcome());
+    commitSetting(note, added);
+    assertEquals(Run.Outcome.FAILED, abortedIn(process).outcome());
+
+    NODES.get(0).cluster.stop(process.interpreterGroupId());
+    RunningProcess next = NODES.get(0).cluster.find(request, mock(WaitListener.class));
+    assertEquals(Run.Outcome.CANCELLED, abortedIn(next).outcome());
   }
 
   @Test
