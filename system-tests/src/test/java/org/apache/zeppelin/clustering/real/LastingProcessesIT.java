@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,11 +87,21 @@ public class LastingProcessesIT {
         cluster.await(
             "the run", () -> run(cluster, note), run -> !status(run).matches("READY|PENDING"));
     assertEquals(continued.toString(), "RUNNING", status(continued));
+    // The plain server has started the process, which therefore keeps no result of an ended run.
+    String asked = "Recovering paragraph: " + continued.get("id").getAsString();
+    cluster.await("the request for the run", this::logOfProcess, log -> log.contains(asked));
     Files.createFile(file(name + ".end"));
     JsonObject ended =
         cluster.await("its end", () -> run(cluster, note), run -> !status(run).equals("RUNNING"));
     assertEquals(ended.toString(), "FINISHED", status(ended));
     assertTrue(ended.toString(), ended.get("results").toString().contains(pid));
+  }
+
+  private String logOfProcess() throws IOException {
+    try (DirectoryStream<Path> logs =
+        Files.newDirectoryStream(file("plain/n1/logs"), "zeppelin-interpreter-slow-*.log")) {
+      return Files.readString(logs.iterator().next());
+    }
   }
 
   private static JsonObject run(RealCluster server, String note)
