@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
@@ -26,6 +29,7 @@ final class MembershipMonitor {
   private final MetadataSettings settings;
   private final CurrentMembers membership;
   private final LongSupplier term;
+  private final Supplier<ClusterIdentity> identity;
   private final Runnable end;
   private volatile Optional<String> gone = Optional.empty();
   private volatile boolean emptied;
@@ -36,10 +40,15 @@ final class MembershipMonitor {
    *     not block
    */
   MembershipMonitor(
-      MetadataSettings settings, CurrentMembers membership, LongSupplier term, Runnable end) {
+      MetadataSettings settings,
+      CurrentMembers membership,
+      LongSupplier term,
+      Supplier<ClusterIdentity> identity,
+      Runnable end) {
     this.settings = settings;
     this.membership = membership;
     this.term = term;
+    this.identity = identity;
     this.end = end;
   }
 
@@ -47,10 +56,11 @@ final class MembershipMonitor {
    * Decides before the start whether this server waits for the leader of an existing cluster.
    *
    * @param former true if this server has run before
-   * @param told status of the other servers that answered
+   * @param answers status of the other servers that answered
    * @throws MetadataException if this server was removed; the message says what to do
    */
-  boolean joins(boolean former, List<PeerStatus> told) {
+  boolean joins(boolean former, List<PeerStatus> answers) {
+    List<PeerStatus> told = answers.stream().filter(this::counts).collect(Collectors.toList());
     StartupDecision startup = StartupDecision.of(settings.serverId(), former, told);
     if (startup == StartupDecision.REMOVED) {
       throw new MetadataException(
@@ -60,6 +70,11 @@ final class MembershipMonitor {
         startup == StartupDecision.JOIN
             && told.stream().anyMatch(t -> t.members().contains(settings.serverId()));
     return startup == StartupDecision.JOIN;
+  }
+
+  /** A server that has no random bits in its identity yet may have just formed another cluster. */
+  private boolean counts(PeerStatus status) {
+    return !(identity.get().isComplete() && status.identity().equals(ClusterIdentity.NEW));
   }
 
   /** A removed server can only return as a new one. Returns what to do, for people. */
@@ -101,6 +116,7 @@ final class MembershipMonitor {
     // The answer may be older than this server's log.
     boolean removed =
         status.belongs()
+            && counts(status)
             && status.leadsSince(term.getAsLong(), membership.index())
             && !status.members().contains(settings.serverId())
             && membership.belongs();

@@ -102,7 +102,7 @@ public final class MetadataServer implements AutoCloseable {
     // On another thread: the caller can be one that polls servers, and close() waits for those.
     membershipMonitor =
         new MembershipMonitor(
-            settings, membership, node::term, () -> callbacks.execute(node::close));
+            settings, membership, node::term, this::identity, () -> callbacks.execute(node::close));
     reachability =
         new Reachability(
             settings.serverId(),

@@ -33,7 +33,7 @@ final class PeerStatus {
     this(by, members, leadingTerm, committed, hasLog, ClusterIdentity.NONE);
   }
 
-  private PeerStatus(
+  PeerStatus(
       String by,
       Membership members,
       long leadingTerm,

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
@@ -28,11 +29,12 @@ public class MembershipMonitorTest {
           .storageDir(Path.of("nowhere"))
           .build();
 
+  private ClusterIdentity own = ClusterIdentity.NONE;
   private int ended;
 
   private MembershipMonitor membershipMonitor(long term) {
     return new MembershipMonitor(
-        settings, new CurrentMembers(settings, () -> null), () -> term, () -> ended++);
+        settings, new CurrentMembers(settings, () -> null), () -> term, () -> own, () -> ended++);
   }
 
   private static PeerStatus told(long leadingTerm, String... voters) {
@@ -51,6 +53,19 @@ public class MembershipMonitorTest {
         membershipMonitor.gone().get(),
         membershipMonitor.gone().get().contains("The leader b:1 reports"));
     assertEquals("stopped once", 1, ended);
+  }
+
+  @Test
+  public void theLeaderOfAClusterThatHasJustFormedRemovesNobody() {
+    own = ClusterIdentity.NEW.completed(7);
+    Membership others = Membership.of(List.of("b:1", "c:1"), List.of());
+    PeerStatus stranger = new PeerStatus("b:1", others, 5, COMMITTED, true, ClusterIdentity.NEW);
+    MembershipMonitor membershipMonitor = membershipMonitor(5);
+    assertFalse(membershipMonitor.joins(true, List.of(stranger)));
+    membershipMonitor.received(stranger);
+    assertEquals(0, ended);
+    membershipMonitor.received(new PeerStatus("b:1", others, 5, COMMITTED, true, own));
+    assertEquals(1, ended);
   }
 
   @Test
@@ -87,7 +102,7 @@ public class MembershipMonitorTest {
   public void aServerThatStartsLateIsNotReportedAsDamaged() throws Exception {
     CurrentMembers waiting = new CurrentMembers(settings, () -> mock(RaftConfiguration.class));
     MembershipMonitor membershipMonitor =
-        new MembershipMonitor(settings, waiting, () -> 0, () -> ended++);
+        new MembershipMonitor(settings, waiting, () -> 0, () -> own, () -> ended++);
     assertTrue(membershipMonitor.joins(false, List.of(told(7, SELF, "b:1", "c:1"))));
     List<String> said = new ArrayList<>();
     assertThrows(
