@@ -214,6 +214,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.treeChanges =
         new TreeChanges(
             tree.local(),
+            gateways.finder(),
             tree.shared(),
             openNotes,
             gateways.rights(),

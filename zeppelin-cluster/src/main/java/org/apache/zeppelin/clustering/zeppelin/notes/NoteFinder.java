@@ -2,9 +2,10 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -37,7 +38,7 @@ public final class NoteFinder {
   private final Runnable catchUp;
   private final LongSupplier nanoTicker;
   private final long listPauseNanos;
-  private final Map<String, Long> missingSinceNanos = new LinkedHashMap<>();
+  private final Map<String, Long> missingSinceNanos = new ConcurrentHashMap<>();
   private Map<String, NoteInfo> listed = Map.of();
   private OptionalLong listedAtNanos = OptionalLong.empty();
 
@@ -97,6 +98,15 @@ public final class NoteFinder {
         missingSinceNanos.put(noteId, askedNanos);
       }
     }
+  }
+
+  /**
+   * Call this before Zeppelin removes the notes. It takes a note out of its list before it deletes
+   * the file, and a request in between must not bring the note back. Does not block.
+   */
+  void removing(Collection<String> noteIds) {
+    long nowNanos = nanoTicker.getAsLong();
+    noteIds.forEach(noteId -> missingSinceNanos.put(noteId, nowNanos));
   }
 
   private long pauseLeftNanos() {

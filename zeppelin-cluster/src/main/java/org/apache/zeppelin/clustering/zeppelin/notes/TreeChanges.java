@@ -43,6 +43,7 @@ public final class TreeChanges {
       Set.of("removeNote", "removeCorruptedNote", "removeFolder", "emptyTrash");
 
   private final ZeppelinTree localTree;
+  private final NoteFinder finder;
   private final ClusterTree tree;
   private final OpenNotes openNotes;
   private final NoteRights rights;
@@ -60,6 +61,7 @@ public final class TreeChanges {
    */
   public TreeChanges(
       ZeppelinTree localTree,
+      NoteFinder finder,
       ClusterTree tree,
       OpenNotes openNotes,
       NoteRights rights,
@@ -69,6 +71,7 @@ public final class TreeChanges {
       AdoptingTree.Step requireRemovable,
       Consumer<String> removed) {
     this.localTree = localTree;
+    this.finder = finder;
     this.tree = tree;
     this.openNotes = openNotes;
     this.rights = rights;
@@ -104,6 +107,9 @@ public final class TreeChanges {
         check(method, arguments, notes);
         if (!notes.isEmpty()) {
           tree.lockPaths(notes);
+        }
+        if (REMOVING.contains(method)) {
+          finder.removing(notes);
         }
       }
       begun = true;

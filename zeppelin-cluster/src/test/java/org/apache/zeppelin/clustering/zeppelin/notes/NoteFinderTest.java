@@ -8,6 +8,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -73,6 +74,14 @@ public class NoteFinderTest {
     finder.find(notes, storage, "gone");
     finder.find(notes, storage, "gone");
     verify(storage, times(1)).list(any());
+  }
+
+  @Test
+  public void noteWhoseFileIsAboutToBeDeletedIsNotAdded() throws Exception {
+    when(storage.list(any())).thenReturn(Map.of("first", FIRST));
+    finder.removing(List.of("first"));
+    finder.find(notes, storage, "first");
+    verify(zeppelin, never()).add(notes, FIRST);
   }
 
   @Test

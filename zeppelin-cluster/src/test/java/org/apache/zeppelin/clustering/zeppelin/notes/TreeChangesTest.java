@@ -8,6 +8,7 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.List;
@@ -26,9 +27,12 @@ public class TreeChangesTest {
 
   private final ClusterTree tree = mock(ClusterTree.class);
   private final ZeppelinTree localTree = mock(ZeppelinTree.class);
+  private final NoteFinder finder = mock(NoteFinder.class);
+  private boolean removable;
   private final TreeChanges changes =
       new TreeChanges(
           localTree,
+          finder,
           tree,
           mock(OpenNotes.class),
           mock(NoteRights.class),
@@ -36,7 +40,9 @@ public class TreeChangesTest {
           mock(PermissionGateway.class),
           () -> {},
           () -> {
-            throw new IOException("not yet");
+            if (!removable) {
+              throw new IOException("not yet");
+            }
           },
           noteId -> {});
 
@@ -53,6 +59,15 @@ public class TreeChangesTest {
       order.verify(tree).end();
     }
     changes.begin("moveNote", null);
+  }
+
+  @Test
+  public void aNoteIsNotLookedUpInTheStorageOnceItsRemovalBegins() throws IOException {
+    removable = true;
+    Object[] arguments = {"gone", AuthenticationInfo.ANONYMOUS};
+    when(localTree.changes("removeNote", arguments)).thenReturn(List.of("gone"));
+    changes.begin("removeNote", arguments);
+    verify(finder).removing(List.of("gone"));
   }
 
   /** Without a majority, the storage may or may not have been changed. */
