@@ -118,9 +118,8 @@ public final class LiveOutput implements MetadataListener {
     Stream stream = ofThread.get();
     ofThread.remove();
     if (stream != null) {
-      stream.ended = true;
       stream.output.end();
-      stream.removeIfDone();
+      streams.remove(stream.key(), stream);
     }
   }
 
@@ -152,14 +151,16 @@ public final class LiveOutput implements MetadataListener {
     if (event instanceof OutputUpdateAllEvent) {
       OutputUpdateAllEvent all = (OutputUpdateAllEvent) event;
       Stream stream = streams.get(Arrays.asList(all.getNoteId(), all.getParagraphId()));
-      if (stream != null && !stream.ended) {
+      if (stream != null) {
         stream.output.replace(
             stream.route(receiver),
             all.getMsg().stream()
                 .map(message -> Map.entry(message.getType(), message.getData()))
                 .collect(Collectors.toList()));
       }
-      return stream != null;
+      // Zeppelin itself sends only empty lists. Others answer a request, and can arrive after the
+      // end of the run. Zeppelin would then delete the paragraph's result.
+      return stream != null || !all.getMsg().isEmpty();
     }
     return false;
   }
@@ -226,7 +227,6 @@ public final class LiveOutput implements MetadataListener {
     private final String user;
 
     private volatile RunningProcess process;
-    private volatile boolean ended;
 
     /** Calls of {@link #sendSoon} and {@link #requestWhole} that no thread has completed yet. */
     private final AtomicInteger appends = new AtomicInteger();
@@ -291,23 +291,12 @@ public final class LiveOutput implements MetadataListener {
           output.release();
         }
       } while (requests.addAndGet(-seen) > 0);
-      removeIfDone();
-    }
-
-    /**
-     * The answer to a request can arrive after the end of the run. Zeppelin must not get it,
-     * because it would delete the paragraph's result.
-     */
-    private void removeIfDone() {
-      if (ended && requests.get() == 0) {
-        streams.remove(key(), this);
-      }
     }
 
     private void requestOnce() {
       try {
         // A former owner must not direct the events back to itself.
-        if (!ended && streams.get(key()) == this && owns.test(noteId)) {
+        if (streams.get(key()) == this && owns.test(noteId)) {
           // Returns when the present manager receives the events, and forwards them to this server.
           registry.started(process, noteId, paragraphId, user);
           registry.ended();

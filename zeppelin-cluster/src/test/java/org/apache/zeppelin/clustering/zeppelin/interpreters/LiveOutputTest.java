@@ -5,7 +5,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
@@ -18,7 +17,6 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -30,6 +28,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateAllEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
@@ -148,19 +147,13 @@ public class LiveOutputTest {
 
   /** Zeppelin deletes the result of a paragraph when it gets the whole output. */
   @Test
-  public void anAnswerAfterTheEndOfTheRunDoesNotReachZeppelin() throws Exception {
-    CompletableFuture<Void> answered = new CompletableFuture<>();
-    doAnswer(call -> answered.join()).when(request).resend(any(), any(), any());
+  public void anAnswerAfterTheEndOfTheRunDoesNotReachZeppelin() {
     LiveOutput live = running(true, true);
-    live.handle(new OutputAppendEvent("note", "p", 0, "next", null), "two");
-    verify(request, timeout(WAIT_MILLIS)).resend(process, "note", "p");
     live.end();
-    try {
-      assertTrue(live.handle(new OutputUpdateAllEvent("note", "p", List.of()), "two"));
-      verify(server, never()).onOutputClear(any(), any());
-    } finally {
-      answered.complete(null);
-    }
+    RemoteInterpreterResultMessage late = new RemoteInterpreterResultMessage("TEXT", "");
+    assertTrue(live.handle(new OutputUpdateAllEvent("note", "p", List.of(late)), "two"));
+    verify(server, never()).onOutputClear(any(), any());
+    assertFalse(live.handle(new OutputUpdateAllEvent("note", "p", List.of()), "two"));
   }
 
   @Test
