@@ -100,7 +100,11 @@ public class ImportAndMirrorIT {
   private static Path zeppelinWithHadoop() throws IOException {
     String release = System.getProperty("cluster.zeppelin", "");
     Path home = FOLDER.newFolder().toPath();
-    link(home, Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release), "*");
+    Path zeppelin = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    link(home, zeppelin, "*");
+    // Zeppelin's interpreter.sh does not search a directory that is a link.
+    Files.delete(home.resolve("interpreter"));
+    link(Files.createDirectory(home.resolve("interpreter")), zeppelin.resolve("interpreter"), "*");
     Path script = Path.of(System.getProperty("cluster.script"));
     link(home, script.resolveSibling("spark/target/spark/jars"), "hadoop-client-*.jar");
     return home;
