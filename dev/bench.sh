@@ -38,6 +38,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  pauses (default: 60); for import, the number of notes (default: 20000)
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
+  --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
   --json         print all measured values instead of medians
   --dir DIR      folder for the files of the servers (default: target/bench); files of earlier
                  benchmarks are deleted
@@ -56,6 +57,7 @@ rounds=''
 form=text
 tls=false
 shared=false
+zeppelin=''
 dir=$root/target/bench
 (($#)) || {
   usage
@@ -87,6 +89,12 @@ while (($#)); do
       fi
       shift
       ;;
+    --zeppelin)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ -d $2/lib ]] || fail "--zeppelin $2 is not a Zeppelin release: it has no lib"
+      zeppelin=$(cd -- "$2" && pwd)
+      shift
+      ;;
     --tls) tls=true ;;
     --shared-storage) shared=true ;;
     --json) form=json ;;
@@ -115,5 +123,6 @@ if $tls; then
 fi
 ! $shared || option=(--shared-storage)
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
+  "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
   "$main" "$what" "$dir" "$rounds" "$form" ${option[@]+"${option[@]}"}
