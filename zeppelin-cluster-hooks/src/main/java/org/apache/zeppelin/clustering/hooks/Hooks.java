@@ -35,6 +35,7 @@ public final class Hooks {
     recovery(hooks);
     InterpreterHooks.addTo(hooks);
     NoteHooks.addTo(hooks);
+    WaitHooks.addTo(hooks);
     browsers(hooks);
     browserLocks(hooks);
     rest(hooks);

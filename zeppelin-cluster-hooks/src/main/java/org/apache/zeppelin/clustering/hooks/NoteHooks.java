@@ -71,6 +71,11 @@ final class NoteHooks {
             .method("onStatusChange")
             .advice("SchedulerHooks$Report"));
     hooks.add(
+        Hook.forPurpose("show a run as RUNNING when its process still reports the last one")
+            .in("scheduler.RemoteScheduler$JobStatusPoller")
+            .method("getStatus", new String[0])
+            .advice("SchedulerHooks$Polled"));
+    hooks.add(
         Hook.forPurpose("read a note from the storage that this server does not know")
             .in("notebook.NoteManager")
             .methodFrom("getNote", STRING)

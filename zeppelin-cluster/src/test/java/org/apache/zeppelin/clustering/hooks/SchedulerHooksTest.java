@@ -4,7 +4,10 @@ package org.apache.zeppelin.clustering.hooks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -21,10 +24,15 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.JobListener;
 import org.apache.zeppelin.scheduler.RemoteScheduler;
+import org.apache.zeppelin.scheduler.Scheduler;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -42,6 +50,7 @@ public class SchedulerHooksTest {
   private final RemoteScheduler scheduler = new RemoteScheduler("test", runs, interpreter);
   private final List<String> events = new CopyOnWriteArrayList<>();
   private Class<?> runner;
+  private Class<?> poller;
   private ClassReloadingStrategy reloading;
   private PresentCluster present;
 
@@ -52,7 +61,9 @@ public class SchedulerHooksTest {
     runner = Class.forName(RemoteScheduler.class.getName() + "$JobRunner");
     ByteBuddyAgent.install();
     reloading = ClassReloadingStrategy.fromInstalledAgent();
+    poller = Class.forName(RemoteScheduler.class.getName() + "$JobStatusPoller");
     weave(runner);
+    weave(poller);
     present = new PresentCluster(mock(Cluster.class));
   }
 
@@ -68,7 +79,7 @@ public class SchedulerHooksTest {
   public void reset() throws Exception {
     runs.shutdownNow();
     present.close();
-    reloading.reset(runner);
+    reloading.reset(runner, poller);
   }
 
   /** Runs the job and waits until it and the thread that polls its status have ended. */
@@ -100,11 +111,11 @@ public class SchedulerHooksTest {
   public void lateRunningStatusDoesNotReplaceFinished() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch finished = new CountDownLatch(1);
-    Thread[] poller = {null};
+    Thread[] polling = {null};
     when(interpreter.getStatus(anyString()))
         .thenAnswer(
             call -> {
-              poller[0] = Thread.currentThread();
+              polling[0] = Thread.currentThread();
               asked.countDown();
               await(finished);
               return "RUNNING";
@@ -115,7 +126,7 @@ public class SchedulerHooksTest {
             status -> {
               if (status == Job.Status.FINISHED) {
                 finished.countDown();
-                awaitBlocked(poller[0], "RUNNING");
+                awaitBlocked(polling[0], "RUNNING");
               }
             });
     run(job);
@@ -153,6 +164,133 @@ public class SchedulerHooksTest {
     scheduler.runJobInScheduler(job);
     assertEquals(Job.Status.RUNNING, job.getStatus());
     submitted.countDown();
+  }
+
+  @Test
+  public void lateRunningStatusDoesNotStartTheNextRun() throws Exception {
+    CountDownLatch asked = new CountDownLatch(1);
+    CountDownLatch queuedAgain = new CountDownLatch(1);
+    when(interpreter.getStatus(anyString()))
+        .thenAnswer(
+            call -> {
+              asked.countDown();
+              await(queuedAgain);
+              return "RUNNING";
+            });
+    Job<?> job = new TestJob(() -> await(asked), status -> {});
+    job.setStatus(Job.Status.PENDING);
+    scheduler.runJobInScheduler(job);
+
+    job.setStatus(Job.Status.PENDING);
+    queuedAgain.countDown();
+    runs.shutdown();
+
+    assertTrue(runs.awaitTermination(LIMIT_SECONDS, TimeUnit.SECONDS));
+    assertEquals(List.of("PENDING", "FINISHED", "PENDING"), events);
+  }
+
+  @Test(timeout = 10_000)
+  public void finalStatusOfTheLastRunDoesNotHideRunning() throws Exception {
+    CountDownLatch running = new CountDownLatch(1);
+    when(interpreter.getStatus(anyString())).thenReturn("FINISHED", "RUNNING");
+    Consumer<Job.Status> listener =
+        status -> {
+          if (status == Job.Status.RUNNING) {
+            running.countDown();
+          }
+        };
+
+    run(new TestJob(() -> await(running), listener));
+
+    assertEquals(List.of("PENDING", "RUNNING", "FINISHED"), events);
+  }
+
+  @Test
+  public void schedulerOfASessionWaitsForASignal() throws Exception {
+    assertEquals(List.of("wait"), waitsOfScheduler());
+  }
+
+  @Test
+  public void schedulerOfANoteWaitsForASignal() throws Exception {
+    when(interpreter.getProperty(anyString(), anyString())).thenReturn("note");
+
+    assertEquals(List.of("wait"), waitsOfScheduler());
+  }
+
+  private List<String> waitsOfScheduler() {
+    when(interpreter.getStatus(anyString())).thenReturn("UNKNOWN");
+    Thread scheduling = Thread.currentThread();
+    List<String> waits = new CopyOnWriteArrayList<>();
+    Job<?> job = new TestJob(() -> waits.add(pauseOf(scheduling)), status -> {});
+    job.setStatus(Job.Status.PENDING);
+
+    scheduler.runJobInScheduler(job);
+
+    assertEquals(List.of("PENDING", "FINISHED"), events);
+    return waits;
+  }
+
+  /** Waits until the thread pauses, and returns whether it is in "sleep" or in "wait". */
+  private static String pauseOf(Thread thread) {
+    while (!Thread.currentThread().isInterrupted()) {
+      for (StackTraceElement frame : thread.getStackTrace()) {
+        if (List.of("sleep", "wait").contains(frame.getMethodName())) {
+          return frame.getMethodName();
+        }
+      }
+    }
+    return "";
+  }
+
+  @Test(timeout = 60_000)
+  public void blockingRunIsAnsweredAfterItsResultIsSaved() throws Exception {
+    weave(Paragraph.class);
+    try {
+      Thread caller = Thread.currentThread();
+      Paragraph paragraph =
+          paragraph(
+              job -> {
+                events.add(pauseOf(caller));
+                synchronized (job) {
+                  job.setStatus(Job.Status.FINISHED);
+                  awaitBlocked(caller, "answered");
+                  events.add("saved");
+                }
+              });
+
+      assertTrue(paragraph.execute(true));
+      events.add("answered");
+
+      assertEquals(List.of("wait", "saved", "answered"), events);
+      // As for a job that is aborted in the queue: without its lock, and so without a signal.
+      assertFalse(paragraph(job -> job.setStatus(Job.Status.ABORT)).execute(true));
+      assertTrue(paragraph(job -> {}).execute(false));
+    } finally {
+      reloading.reset(Paragraph.class);
+    }
+  }
+
+  /** Returns a paragraph whose scheduler passes it to the consumer on another thread. */
+  private Paragraph paragraph(Consumer<Job<?>> run) {
+    Interpreter bound = mock(Interpreter.class, RETURNS_DEEP_STUBS);
+    ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class, RETURNS_DEEP_STUBS);
+    when(group.getInterpreterSetting().getConfig(any())).thenReturn(Map.of());
+    when(bound.getInterpreterGroup()).thenReturn(group);
+    Paragraph paragraph =
+        new Paragraph("p", mock(Note.class), null) {
+          @Override
+          public Interpreter getBindedInterpreter() {
+            return bound;
+          }
+
+          @Override
+          public boolean shouldSkipRunParagraph() {
+            return false;
+          }
+        };
+    Scheduler queue = bound.getScheduler();
+    doAnswer(call -> runs.submit(() -> run.accept(paragraph))).when(queue).submit(any());
+    return paragraph;
   }
 
   @Test
