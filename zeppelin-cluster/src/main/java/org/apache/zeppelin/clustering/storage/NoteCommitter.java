@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -38,6 +41,11 @@ final class NoteCommitter {
 
   /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
+
+  /** Notes with a request of this server that may still be committed. */
+  private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
+
+  private final AtomicLong lastIndex = new AtomicLong();
 
   /**
    * @param recent gets the text of each note that was saved
@@ -86,15 +94,25 @@ final class NoteCommitter {
   }
 
   /**
-   * Saves the text that the note already has.
+   * Saves the text that the note already has. This needs a commit only if an earlier save could
+   * still replace the text.
    *
    * @param with as for {@link #save}
    * @return as {@link #save}
    */
   NoteSave.Step confirm(String noteId, long claim, CommittedNote last, List<Command> with) {
+    if (with.isEmpty() && !doubtful.contains(noteId) && isPresent(noteId, claim, last)) {
+      return NoteSave.Step.SAVED;
+    }
     NoteSave save = NoteSave.unchanged(noteId, claim, last.version(), last.pointer());
     commit(save, noteId, with, last);
     return save.step();
+  }
+
+  /** Whether this server owns the note, and the note has this text. The read is linearizable. */
+  private boolean isPresent(String noteId, long claim, CommittedNote last) {
+    return EntryCommands.version(Blocking.await(metadata.get(Keys.note(noteId)))) == claim
+        && EntryCommands.version(metadata.local().get(Keys.content(noteId))) == last.version();
   }
 
   /**
@@ -112,14 +130,25 @@ final class NoteCommitter {
   private void commit(NoteSave save, String noteId, List<Command> with, CommittedNote next) {
     List<Command> commands = new ArrayList<>(save.commands());
     commands.addAll(with);
+    doubtful.add(noteId);
     Result result = Blocking.await(metadata.commit(commands));
     save.committed(result);
+    if (result.getCode() == ResultCode.OK || save.step() == NoteSave.Step.NOT_OWNER) {
+      // Earlier requests require another version of the pointer, or a claim that has ended.
+      doubtful.remove(noteId);
+    }
+    lastIndex.accumulateAndGet(result.getIndex(), Math::max);
     if (result.getCode() == ResultCode.OK) {
       recent.put(noteId, new CommittedNote(result.getIndex(), next.pointer(), next.text()));
     } else if (save.step() == NoteSave.Step.SAVED) {
       // An earlier attempt was committed. Its version is unknown here.
       recent.remove(noteId);
     }
+  }
+
+  /** The log index of this server's last save. A follower applies it later than it is committed. */
+  long lastIndex() {
+    return lastIndex.get();
   }
 
   /** Waits for the entry, which the leader creates a second after all servers are online. */

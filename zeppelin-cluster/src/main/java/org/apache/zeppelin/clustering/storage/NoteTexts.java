@@ -147,12 +147,18 @@ final class NoteTexts {
   }
 
   /**
-   * Reads the last committed text of a note, as far as this server has applied the log.
+   * Reads the last committed text of a note, as far as this server has applied the log. That
+   * includes the saves of this server.
    *
    * @return the text in UTF-8; the caller must not change the bytes
    * @throws IOException if there is no such note, or if a part of it is on no server that is online
    */
   byte[] read(String noteId) throws IOException {
+    try {
+      Blocking.await(metadata.applied(committer.lastIndex()));
+    } catch (MetadataException e) {
+      throw new IOException(e.getMessage(), e);
+    }
     String key = Keys.content(noteId);
     Optional<Entry> entry = metadata.local().get(key);
     while (true) {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -13,9 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -23,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.junit.Test;
 
@@ -68,5 +76,30 @@ public class NoteCommitterTest {
     CommittedNote next =
         new CommittedNote(0, new ContentEntry(Pointers.to(segment.ref())), segment.text());
     assertThrows(IOException.class, () -> saves.save("n", 1, next, segment, List.of()));
+  }
+
+  @Test
+  public void anUnchangedTextIsCommittedWhileAnEarlierSaveCanReplaceIt() {
+    NewSegment segment =
+        NewSegment.of("n", new SegmentId(1, 1), StoredText.NONE, new byte[0]).orElseThrow();
+    CommittedNote last =
+        new CommittedNote(1, new ContentEntry(Pointers.to(segment.ref())), segment.text());
+    // The claim and the pointer both have version 1.
+    Optional<Entry> entry = Optional.of(replicas());
+    Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
+    when(metadata.local().get(any())).thenReturn(entry);
+    when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
+    when(metadata.commit(any()))
+        .thenReturn(CompletableFuture.failedFuture(new MetadataException("no answer")))
+        .thenReturn(CompletableFuture.completedFuture(new Result(ResultCode.OK, 2)));
+    NoteCommitter saves = new NoteCommitter(metadata, null, new NoteTextCache(0));
+    List<Command> path = List.of(EntryCommands.remove(Keys.path("n")));
+    assertThrows(MetadataException.class, () -> saves.confirm("n", 1, last, path));
+
+    assertEquals(NoteSave.Step.SAVED, saves.confirm("n", 1, last, List.of()));
+    verify(metadata, times(2)).commit(any());
+
+    assertEquals(NoteSave.Step.SAVED, saves.confirm("n", 1, last, List.of()));
+    verify(metadata, times(2)).commit(any());
   }
 }

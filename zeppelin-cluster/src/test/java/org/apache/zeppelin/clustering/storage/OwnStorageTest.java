@@ -157,12 +157,34 @@ public class OwnStorageTest {
     }
   }
 
+  private long pointerVersion() {
+    return Blocking.await(nodes.get(0).metadata.get(Keys.content(NOTE))).orElseThrow().getVersion();
+  }
+
+  /** Two of the servers are followers, which apply a save later than it is committed. */
+  @Test
+  public void anOwnerReadsItsLastSaveAndCommitsNoNoteThatWasOnlyRead() throws Exception {
+    save(0, claim(0), "first");
+    for (int server = 2; server >= 0; server--) {
+      long version = pointerVersion();
+      long claim = claim(server);
+      save(server, claim, read(server));
+      assertEquals(version, pointerVersion());
+
+      for (int edit = 0; edit < 3; edit++) {
+        save(server, claim, server + "-" + edit);
+        assertEquals(server + "-" + edit, read(server));
+      }
+    }
+  }
+
   @Test
   public void aFormerOwnerCannotSave() throws Exception {
     long former = claim(0);
     save(0, former, "first");
     long next = claim(1);
     assertThrows(IOException.class, () -> save(0, former, "late"));
+    assertThrows(IOException.class, () -> save(0, former, "first"));
     save(1, next, "second");
     assertThrows(IOException.class, () -> save(0, former, "first"));
     assertEquals("second", read(1));
