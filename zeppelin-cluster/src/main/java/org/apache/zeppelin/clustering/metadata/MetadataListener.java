@@ -8,6 +8,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
 /**
  * Receives the changes in the Raft log, in log order. Calls do not overlap, but can come from
  * different threads. They may block.
+ *
+ * <p>Most log entries only save existing notes. So that these wake few threads, only listeners that
+ * implement {@link #completed} receive them.
  */
 public interface MetadataListener {
 

@@ -46,7 +46,12 @@ final class AppliedState {
       state = next;
       List<StateChange> all = new ArrayList<>(changes);
       all.add(StateChange.completed(next.index()));
-      watches.forEach(watch -> watch.offer(all));
+      boolean onlySaves = StateChange.onlySaves(changes);
+      for (WatchQueue watch : watches) {
+        if (!onlySaves || watch.followsSaves()) {
+          watch.offer(all);
+        }
+      }
       Map<Long, List<CompletableFuture<MetadataState>>> head = waiters.headMap(next.index(), true);
       if (head.isEmpty() || closed) {
         return;

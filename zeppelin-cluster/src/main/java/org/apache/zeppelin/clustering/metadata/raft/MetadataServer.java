@@ -352,8 +352,12 @@ public final class MetadataServer implements AutoCloseable {
     }
 
     @Override
-    public void applied() {
-      news.committed();
+    public void applied(boolean onlySaves) {
+      if (onlySaves) {
+        news.saved();
+      } else {
+        news.committed();
+      }
     }
 
     @Override

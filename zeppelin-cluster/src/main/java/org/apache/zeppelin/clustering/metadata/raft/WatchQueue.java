@@ -32,6 +32,7 @@ final class WatchQueue implements Watch {
   private final MetadataView start;
   private final Consumer<WatchQueue> onClose;
   private final Executor threads;
+  private final boolean followsSaves;
   private final Queue<StateChange> queue = new ArrayDeque<>();
   private int warnAt = FIRST_WARNING;
   private boolean telling;
@@ -49,6 +50,21 @@ final class WatchQueue implements Watch {
     this.start = start;
     this.threads = threads;
     this.onClose = onClose;
+    this.followsSaves = implementsCompleted(listener);
+  }
+
+  private static boolean implementsCompleted(MetadataListener listener) {
+    try {
+      return listener.getClass().getMethod("completed", long.class).getDeclaringClass()
+          != MetadataListener.class;
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** See {@link MetadataListener}. */
+  boolean followsSaves() {
+    return followsSaves;
   }
 
   @Override

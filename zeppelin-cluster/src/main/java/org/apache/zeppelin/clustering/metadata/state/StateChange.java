@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.state;
 
+import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -10,12 +11,23 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
 @FunctionalInterface
 public interface StateChange {
 
+  /** Marks the kinds of changes that the save of a note causes. */
+  @FunctionalInterface
+  interface OfSave extends StateChange {}
+
   void tell(MetadataListener listener);
 
   /** Either {@code before} or {@code after} can be null, but not both. */
   static StateChange entry(long index, Entry before, Entry after) {
     String key = before == null ? after.getKey() : before.getKey();
-    return listener -> listener.changed(index, key, copy(before), copy(after));
+    StateChange change = listener -> listener.changed(index, key, copy(before), copy(after));
+    boolean save = before != null && after != null && key.startsWith(Keys.CONTENT_PREFIX);
+    return save ? (OfSave) change::tell : change;
+  }
+
+  /** True for the changes of a log entry that only saves existing notes, as most entries do. */
+  static boolean onlySaves(List<StateChange> changes) {
+    return !changes.isEmpty() && changes.stream().allMatch(OfSave.class::isInstance);
   }
 
   static StateChange sessionOpened(long index, Session session) {
@@ -31,7 +43,7 @@ public interface StateChange {
   }
 
   static StateChange proposed(long index, long leaderMillis) {
-    return listener -> listener.proposed(index, leaderMillis);
+    return (OfSave) listener -> listener.proposed(index, leaderMillis);
   }
 
   static StateChange skippedTo(long index) {

@@ -108,7 +108,7 @@ public final class SimulatedMetadata implements Metadata {
     public void leaderRecognized() {}
 
     @Override
-    public void applied() {}
+    public void applied(boolean onlySaves) {}
 
     @Override
     public void agreed(Format format) {}
