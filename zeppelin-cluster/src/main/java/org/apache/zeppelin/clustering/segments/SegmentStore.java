@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.segments;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -201,7 +200,7 @@ public final class SegmentStore {
         Files.deleteIfExists(file);
         throw e;
       }
-      if (Files.deleteIfExists(damaged(file))) {
+      if (deleteDamaged(file)) {
         LOG.info("Damaged segment replaced file={}", file);
       }
     }
@@ -215,13 +214,15 @@ public final class SegmentStore {
     Path file = file(noteId, segment);
     synchronized (locks.of(noteId)) {
       Files.deleteIfExists(file);
-      Files.deleteIfExists(damaged(file));
-      try {
-        Files.deleteIfExists(file.getParent());
-      } catch (DirectoryNotEmptyException e) {
-        // The note has other segments.
-      }
+      deleteDamaged(file);
+      // Fails while the note has other segments.
+      file.getParent().toFile().delete();
     }
+  }
+
+  /** Looks first, because Files reports a missing file by an exception, in each save. */
+  private static boolean deleteDamaged(Path file) throws IOException {
+    return damaged(file).toFile().exists() && Files.deleteIfExists(damaged(file));
   }
 
   /** The older segments that the text of a segment also needs. */

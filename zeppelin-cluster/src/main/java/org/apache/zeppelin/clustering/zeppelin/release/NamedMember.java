@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -11,7 +12,7 @@ import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 /**
  * Accesses a method or field of Zeppelin by reflection, because only some releases have it or it is
  * private. Each release line lists its members, so that the check at the start includes them.
- * Immutable.
+ * Thread-safe.
  */
 public final class NamedMember {
 
@@ -20,6 +21,9 @@ public final class NamedMember {
   private final List<String> parameters;
   private final String purpose;
   private final boolean field;
+
+  /** Looked up at the first call. Some are called for each message of a browser. */
+  private volatile Executable executable;
 
   /**
    * @param type full name of Zeppelin's class, as text, because the check reads this list where
@@ -85,9 +89,7 @@ public final class NamedMember {
    */
   Object call(Object target, Object... arguments) throws InvocationTargetException {
     try {
-      Method method = Class.forName(type).getDeclaredMethod(name, types());
-      method.setAccessible(true);
-      return method.invoke(target, arguments);
+      return ((Method) executable()).invoke(target, arguments);
     } catch (ClassNotFoundException | NoSuchMethodException | IllegalAccessException e) {
       throw absent();
     }
@@ -100,15 +102,27 @@ public final class NamedMember {
    */
   Object create(Object... arguments) throws InvocationTargetException {
     try {
-      Constructor<?> constructor = Class.forName(type).getDeclaredConstructor(types());
-      constructor.setAccessible(true);
-      return constructor.newInstance(arguments);
+      return ((Constructor<?>) executable()).newInstance(arguments);
     } catch (ClassNotFoundException
         | NoSuchMethodException
         | IllegalAccessException
         | InstantiationException e) {
       throw absent();
     }
+  }
+
+  private Executable executable() throws ClassNotFoundException, NoSuchMethodException {
+    Executable found = executable;
+    if (found == null) {
+      Class<?> owner = Class.forName(type);
+      found =
+          name.equals("<init>")
+              ? owner.getDeclaredConstructor(types())
+              : owner.getDeclaredMethod(name, types());
+      found.setAccessible(true);
+      executable = found;
+    }
+    return found;
   }
 
   private Class<?>[] types() throws ClassNotFoundException {
