@@ -31,11 +31,18 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  compared with those after a sixth of the time
   cost           processor time of the servers for each note of ten users, with little compilation:
                  one plain Zeppelin, compared with three servers with and without sticky sessions
+  busy           notes that twelve users complete without pauses, with a random server for each
+                 page; compared with one plain Zeppelin
+  run            a run of 1,000 short paragraphs; compared with the paragraphs that one plain
+                 Zeppelin finishes in the same time
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
 
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
-                 pauses (default: 60); for import, the number of notes (default: 20000)
+                 pauses (default: 60); for import, the number of notes (default: 20000); for run,
+                 the number of paragraphs
+  --seconds N    with busy: how long the users work (default: 240)
+  --module JAR   with run: also compare with three servers that have this build of the module
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -55,6 +62,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 rounds=''
 form=text
+module=''
 tls=false
 shared=false
 zeppelin=''
@@ -73,18 +81,21 @@ case $what in
   failover) rounds=10 ;;
   cost) rounds=1 ;;
   team) rounds=60 ;;
+  busy) rounds=240 ;;
+  run) rounds=1000 ;;
   import) rounds=20000 ;;
   *) fail "unknown benchmark '$what': see --help" ;;
 esac
 shift
 while (($#)); do
   case $1 in
-    --rounds | --dir)
+    --rounds | --seconds | --dir)
+      [[ $1 != --seconds || $what == busy ]] || fail "--seconds can be used only with busy"
       (($# > 1)) || fail "$1 needs a value"
       if [[ $1 == --dir ]]; then
         dir=$2
       else
-        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "--rounds $2: it must be a number from 1 to 99999"
+        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "$1 $2: it must be a number from 1 to 99999"
         rounds=$2
       fi
       shift
@@ -93,6 +104,13 @@ while (($#)); do
       (($# > 1)) || fail "$1 needs a value"
       [[ -d $2/lib ]] || fail "--zeppelin $2 is not a Zeppelin release: it has no lib"
       zeppelin=$(cd -- "$2" && pwd)
+      shift
+      ;;
+    --module)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ $what == run ]] || fail "--module can be used only with run"
+      [[ -f $2 ]] || fail "--module $2: there is no such file"
+      module=$(cd -- "$(dirname -- "$2")" && pwd)/$(basename -- "$2")
       shift
       ;;
     --tls) tls=true ;;
@@ -122,6 +140,7 @@ if $tls; then
   option=("$dir/certificates")
 fi
 ! $shared || option=(--shared-storage)
+[[ -z $module ]] || option=("$module")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \

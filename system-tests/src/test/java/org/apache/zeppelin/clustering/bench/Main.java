@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
+import org.apache.zeppelin.clustering.real.BusyBench;
 import org.apache.zeppelin.clustering.real.CostBench;
 import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
+import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
@@ -55,6 +57,12 @@ public final class Main {
         break;
       case "cost":
         new CostBench(dir, rounds, report).run();
+        break;
+      case "busy":
+        new BusyBench(dir, rounds, report).run();
+        break;
+      case "run":
+        new LongRunBench(dir, rounds, report).run(option);
         break;
       case "calls":
         new TunnelBench(dir, rounds, report).run();

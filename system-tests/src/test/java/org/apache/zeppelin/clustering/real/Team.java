@@ -83,10 +83,15 @@ final class Team {
    *     removed, because this aborts the runs of other users on a plain Zeppelin 0.12.1.
    */
   Tally work(long seconds, long pauseMillis) throws IOException, InterruptedException {
+    return work(PEOPLE, seconds, pauseMillis);
+  }
+
+  /** The same with another number of users. */
+  Tally work(int people, long seconds, long pauseMillis) throws IOException, InterruptedException {
     Tally tally = new Tally();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     List<Thread> threads = new ArrayList<>();
-    for (Colleague each : colleagues(tally)) {
+    for (Colleague each : colleagues(people, tally)) {
       Thread thread =
           new Thread(
               () -> {
@@ -111,10 +116,11 @@ final class Team {
     return tally;
   }
 
-  /** Creates ten new users. Each has a new folder for notes. */
-  private List<Colleague> colleagues(Tally tally) throws IOException, InterruptedException {
+  /** Creates new users. Each has a new folder for notes. */
+  private List<Colleague> colleagues(int people, Tally tally)
+      throws IOException, InterruptedException {
     List<Colleague> all = new ArrayList<>();
-    for (int i = 0; i < PEOPLE; i++) {
+    for (int i = 0; i < people; i++) {
       RealCluster login = logins.get(i % logins.size());
       all.add(new Colleague(login, servers, sticky, ++colleagues, shared, http, tally));
     }
