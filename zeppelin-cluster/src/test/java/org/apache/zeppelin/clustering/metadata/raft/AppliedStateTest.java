@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.After;
 import org.junit.Test;
 
+/** Tests which listeners receive a log entry. */
 public class AppliedStateTest {
 
   private final AppliedState applied = new AppliedState(Runnable::run);
