@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -34,15 +33,12 @@ final class CommitBroadcaster {
    */
   private static final int MAX_TRIES = 590;
 
-  private static final long SAVES_MILLIS = 100;
-
   private final ScheduledExecutorService clock;
   private final BooleanSupplier leads;
   private final Supplier<? extends Collection<String>> others;
   private final Predicate<String> tell;
   private final long pauseMillis;
   private final AtomicReference<State> state = new AtomicReference<>(State.QUIET);
-  private final AtomicBoolean savesWait = new AtomicBoolean();
 
   /**
    * Servers that did not have the entry yet. Like {@code tries}, used by the timer's thread only.
@@ -86,22 +82,6 @@ final class CommitBroadcaster {
     State before = state.getAndUpdate(now -> now == State.QUIET ? State.TOLD : State.BEHIND);
     if (before == State.QUIET) {
       later(this::tellAll, 0);
-    }
-  }
-
-  /**
-   * Like {@link #committed}, for the save of a note. Saves share a later broadcast, which would
-   * otherwise double their messages. A server that needs one requests it: see {@link
-   * CommitIndexRequest}.
-   */
-  void saved() {
-    if (leads.getAsBoolean() && !savesWait.getAndSet(true)) {
-      later(
-          () -> {
-            savesWait.set(false);
-            committed();
-          },
-          SAVES_MILLIS);
     }
   }
 

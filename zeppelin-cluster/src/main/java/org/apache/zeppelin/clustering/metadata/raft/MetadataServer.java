@@ -352,12 +352,8 @@ public final class MetadataServer implements AutoCloseable {
     }
 
     @Override
-    public void applied(boolean onlySaves) {
-      if (onlySaves) {
-        news.saved();
-      } else {
-        news.committed();
-      }
+    public void applied() {
+      news.committed();
     }
 
     @Override

@@ -31,7 +31,6 @@ import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
-import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.state.StateDiff;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
@@ -57,12 +56,8 @@ final class ReplicatedMachine extends BaseStateMachine {
      */
     void leaderRecognized();
 
-    /**
-     * Another log entry was applied.
-     *
-     * @param onlySaves see {@link StateChange#onlySaves}
-     */
-    void applied(boolean onlySaves);
+    /** More log entries were applied. */
+    void applied();
 
     /**
      * The cluster has agreed on a format, which this server may not understand. Called before the
@@ -199,7 +194,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       ApplyResult applied = apply(entry);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       appliedState.publish(applied.state(), applied.changes());
-      notices.applied(StateChange.onlySaves(applied.changes()));
+      notices.applied();
       byte[] results = Codec.encode(new Results(applied.results()));
       return CompletableFuture.completedFuture(
           Message.valueOf(UnsafeByteOperations.unsafeWrap(results)));
@@ -250,7 +245,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     // An entry of Ratis itself. A reader can wait for its index, too.
     updateLastAppliedTermIndex(term, index);
     appliedState.publish(appliedState.state().at(index), List.of());
-    notices.applied(false);
+    notices.applied();
   }
 
   @Override

@@ -147,21 +147,6 @@ public class CommitBroadcasterTest {
   }
 
   @Test
-  public void savesShareALaterBroadcast() {
-    for (int round = 1; round <= 2; round++) {
-      news.saved();
-      news.saved();
-      timer();
-      assertEquals(2 * round - 2, told.size());
-
-      timer();
-      timer();
-      assertEquals(2 * round, told.size());
-      assertEquals(List.of(), timers);
-    }
-  }
-
-  @Test
   public void onlyTheLeaderBroadcasts() {
     leads = false;
     news.committed();

@@ -108,7 +108,7 @@ public final class SimulatedMetadata implements Metadata {
     public void leaderRecognized() {}
 
     @Override
-    public void applied(boolean onlySaves) {}
+    public void applied() {}
 
     @Override
     public void agreed(Format format) {}
