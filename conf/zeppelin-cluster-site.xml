@@ -472,6 +472,14 @@
       note runs it. Then they ask the owner to run it.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.cron.runs.max</name>
+    <value>10</value>
+    <description>How many scheduled runs this server executes at a time. Further ones wait for their
+      turn, without a time limit. Each run starts its own interpreter processes. Choose a number for
+      which the servers have room: a start fails after zeppelin.cluster.placement.wait.ms without
+      room, or after zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.runs.history.count</name>
     <value>20</value>
     <description>How many ended runs of each note the cluster keeps, including skipped and missed

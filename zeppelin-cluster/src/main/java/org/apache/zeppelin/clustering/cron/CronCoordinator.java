@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * <p>The owner of the note runs it. The other servers wait for the decision. If there is none in
  * time, they ask the owner of the note.
  *
+ * <p>The owner decides at once, but runs only a limited number of notes at a time. So the log has
+ * every firing that waits for its turn.
+ *
  * <p>When a server is lost, the next owner runs firings that were taken but not begun. It does not
  * start runs again that had begun: the package {@code runs} continues them.
  *
@@ -43,6 +46,9 @@ public final class CronCoordinator implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CronCoordinator.class);
   private static final long ASK_MILLIS = 5_000;
+
+  /** A decision waits for up to two commits, and reads the note. */
+  private static final int DECIDING_THREADS = 10;
 
   /** Longer than the election of a leader. */
   private static final long PUBLISH_MILLIS = 10_000;
@@ -58,11 +64,13 @@ public final class CronCoordinator implements AutoCloseable {
   private final Map<String, FiringQueue> notes = new ConcurrentHashMap<>();
   private final FiringQueue.Callbacks callbacks = new QueueCallbacks();
   private final ExecutorService executor;
+  private final ExecutorService runners;
   private final ScheduledExecutorService timer;
   private Watch watch;
 
   /**
    * @param waitMillis how long other servers wait for a decision before they ask the owner
+   * @param mostRuns how many scheduled runs this server executes at a time
    */
   public CronCoordinator(
       Metadata metadata,
@@ -71,7 +79,8 @@ public final class CronCoordinator implements AutoCloseable {
       CronNoteClaims owners,
       LocalCron local,
       RetryingWriter retryingWriter,
-      long waitMillis) {
+      long waitMillis,
+      int mostRuns) {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
@@ -80,7 +89,8 @@ public final class CronCoordinator implements AutoCloseable {
     this.retryingWriter = retryingWriter;
     this.schedules = new SchedulePublisher(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
     this.waitMillis = waitMillis;
-    this.executor = DaemonThreads.cached("cluster-cron");
+    this.executor = DaemonThreads.pool("cluster-cron", DECIDING_THREADS);
+    this.runners = DaemonThreads.pool("cluster-cron-run", mostRuns);
     this.timer = DaemonThreads.scheduler("cluster-cron-timer");
   }
 
@@ -91,28 +101,14 @@ public final class CronCoordinator implements AutoCloseable {
         new SessionListener() {
           @Override
           public void onSessionOpened(String session) {
-            soon(CronCoordinator.this::findLeft);
+            soon(executor, CronCoordinator.this::findLeft);
           }
         });
   }
 
-  /**
-   * Handles a firing of this server's scheduler.
-   *
-   * @return true if the calling thread must run the note, and call {@link #ended} after it
-   */
-  public boolean onFiring(String noteId, long scheduledMillis) {
-    return of(noteId).onFiring(scheduledMillis);
-  }
-
-  /** The scheduled time of the firing that the calling thread must run. */
-  public long due(String noteId) {
-    return notes.get(noteId).running();
-  }
-
-  /** Ends the run that {@link #onFiring} requested, whether it failed or not. */
-  public void ended(String noteId) {
-    notes.get(noteId).ended();
+  /** Handles a firing of this server's scheduler. Returns at once. */
+  public void onFiring(String noteId, long scheduledMillis) {
+    of(noteId).onFiring(scheduledMillis);
   }
 
   /**
@@ -158,7 +154,7 @@ public final class CronCoordinator implements AutoCloseable {
     }
   }
 
-  private FiringQueue of(String noteId) {
+  FiringQueue of(String noteId) {
     if (!notes.containsKey(noteId)) {
       // Otherwise removed notes would stay in memory.
       notes.entrySet().removeIf(e -> !local.present(e.getKey()) && e.getValue().idle());
@@ -171,9 +167,9 @@ public final class CronCoordinator implements AutoCloseable {
     return notes.size();
   }
 
-  private void soon(Runnable work) {
+  private static void soon(ExecutorService threads, Runnable work) {
     try {
-      executor.execute(work);
+      threads.execute(work);
     } catch (RejectedExecutionException e) {
       LOGGER.debug("Firing left to other servers: this server stops");
     }
@@ -205,26 +201,39 @@ public final class CronCoordinator implements AutoCloseable {
     }
     timer.shutdownNow();
     executor.shutdownNow();
+    runners.shutdownNow();
   }
 
   private final class QueueCallbacks implements FiringQueue.Callbacks {
     @Override
     public void processSoon(FiringQueue firings) {
-      soon(firings::processDue);
+      soon(executor, firings::processDue);
     }
 
     @Override
     public void recheckLater(FiringQueue firings) {
       try {
-        timer.schedule(() -> soon(firings::recheck), waitMillis, TimeUnit.MILLISECONDS);
+        timer.schedule(firings::recheck, waitMillis, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         LOGGER.debug("Firing left to other servers: this server stops");
       }
     }
 
     @Override
-    public void run(String noteId) {
-      local.run(noteId);
+    public void runInTurn(FiringQueue firings) {
+      soon(
+          runners,
+          () -> {
+            // Otherwise the end of this server's session leaves the firing to the next owner.
+            if (!local.isStopping()) {
+              firings.runTaken();
+            }
+          });
+    }
+
+    @Override
+    public void run(String noteId, long time) {
+      local.run(noteId, time);
     }
 
     @Override
@@ -280,7 +289,7 @@ public final class CronCoordinator implements AutoCloseable {
 
     @Override
     public void skippedTo(long index) {
-      soon(local::scheduleAll);
+      soon(executor, local::scheduleAll);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -61,6 +62,7 @@ final class FiringClaims {
   /** Result of a decision about a firing. */
   static final class Outcome {
     static final Outcome DECIDED = new Outcome(null, null, false);
+    static final Outcome UNDECIDED = new Outcome(null, null, true);
 
     private final FiringRun run;
     private final String other;
@@ -132,7 +134,6 @@ final class FiringClaims {
         }
         Optional<String> other = owners.use(noteId, certain);
         boolean owner = other.isEmpty();
-        boolean runs = false;
         Result result;
         try {
           boolean busy = owner && local.busy(noteId);
@@ -146,11 +147,22 @@ final class FiringClaims {
             // The other servers ask again until the decision is committed.
             decision = FiringDecision.SKIP;
           }
-          FiringEntry changed = change(decision, entry, time, session);
+          // The former owner has committed a run. Its record may have left the history by the time
+          // at which this server has a thread.
+          boolean continued =
+              decision == FiringDecision.TAKE_OVER
+                  && local.hasStarted(noteId, entry.get().getRunMillis());
+          FiringEntry changed =
+              continued ? FiringChange.end(entry.get()) : change(decision, entry, time, session);
           long version = EntryCommands.version(seen);
           result =
               Blocking.await(
                   metadata.commit(FiringChange.commands(noteId, session, version, changed)));
+          if (result.getCode() == ResultCode.OK && continued) {
+            Blocking.await(metadata.applied(result.getIndex()));
+            seen = metadata.local().get(Keys.firing(noteId));
+            continue;
+          }
           if (result.getCode() == ResultCode.OK) {
             reportMissed(noteId, entry);
             if (decision == FiringDecision.SKIP) {
@@ -160,11 +172,10 @@ final class FiringClaims {
               }
               return Outcome.DECIDED;
             }
-            runs = true;
             return taken(decision, new FiringRun(noteId, session, result.getIndex(), changed));
           }
         } finally {
-          if (owner && !runs) {
+          if (owner) {
             owners.end(noteId);
           }
         }
@@ -173,7 +184,7 @@ final class FiringClaims {
       }
     } catch (IOException | RuntimeException e) {
       LOGGER.info("Firing not decided yet note={} reason={}", noteId, e.toString());
-      return new Outcome(null, null, true);
+      return Outcome.UNDECIDED;
     }
   }
 
@@ -211,6 +222,30 @@ final class FiringClaims {
   }
 
   /**
+   * Keeps the note on this server until {@link #end}. Until now, the note was free to move, because
+   * a run can wait for hours.
+   *
+   * @return false if this server has left the firing to the owner of the note instead
+   */
+  boolean start(FiringRun run) {
+    try {
+      if (owners.use(run.noteId(), false).isEmpty()) {
+        if (servers.session().filter(run.session()::equals).isPresent()) {
+          return true;
+        }
+        owners.end(run.noteId());
+      }
+      LOGGER.info("Firing left to the owner of the note {}", run);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.info("Firing left to the owner of the note {} reason={}", run, e.toString());
+    }
+    synchronized (run) {
+      commitEnd(run, FiringChange.leave(run.entry()));
+    }
+    return false;
+  }
+
+  /**
    * Marks the run as begun, before its first paragraph goes to an interpreter.
    *
    * @throws IOException if the run must not begin, because another server may run the note
@@ -221,7 +256,7 @@ final class FiringClaims {
         return;
       }
       try {
-        if (change(run, FiringChange.begin(run.entry()))) {
+        if (change(run, FiringChange::begin)) {
           return;
         }
       } catch (MetadataException e) {
@@ -232,36 +267,31 @@ final class FiringClaims {
         "The note was not run: this server lost its session, and another server may run the note");
   }
 
-  /**
-   * Skips a firing because the note is still running.
-   *
-   * @return false if that could not be committed
-   */
-  boolean skip(FiringRun run, long time) {
+  /** Skips a firing because the run of an earlier one has not ended. */
+  Outcome skip(FiringRun run, long time) {
     synchronized (run) {
-      if (run.entry().getDecidedMillis().contains(time)) {
-        return true;
+      if (FiringDecision.decided(run.entry(), time)) {
+        return Outcome.DECIDED;
       }
       try {
-        if (change(run, FiringChange.skip(Optional.of(run.entry()), time))) {
+        if (!run.hasEnded() && change(run, entry -> FiringChange.skip(Optional.of(entry), time))) {
           LOGGER.info(SKIPPED, run.noteId(), time, RUNNING);
           local.skipped(run.noteId(), time);
-          return true;
+          return Outcome.DECIDED;
         }
       } catch (MetadataException e) {
         LOGGER.info("Skipped firing not committed note={}", run.noteId(), e);
       }
-      return false;
+      return Outcome.UNDECIDED;
     }
   }
 
   /**
-   * Ends a run. If this server lost the note before the run began, the next owner runs the firing.
-   * Does not wait for the commit, but retries it: until then, the entry says that a run is about to
-   * begin, and other servers do not run the note.
+   * Ends a run. If this server lost the note or stopped before the run began, the next owner runs
+   * the firing.
    */
   void end(FiringRun run) {
-    boolean owned = owners.owns(run.noteId());
+    boolean owned = !Thread.currentThread().isInterrupted() && owners.owns(run.noteId());
     owners.end(run.noteId());
     synchronized (run) {
       FiringEntry taken = run.entry();
@@ -271,16 +301,26 @@ final class FiringClaims {
         // A run that this server continues may be about to send a paragraph. It needs no commit.
         run.changed(run.version(), FiringChange.begin(taken));
       }
-      retryingWriter
-          .commit(
-              "run/" + run.noteId() + "/" + run.version(),
-              FiringChange.commands(run.noteId(), run.session(), run.version(), ended))
-          .whenComplete(
-              (result, failure) -> LOGGER.debug("Run ended {} result={}", run, result, failure));
+      commitEnd(run, ended);
     }
   }
 
-  private boolean change(FiringRun run, FiringEntry changed) {
+  /**
+   * Does not wait for the commit, but retries it: until then, the entry says that a run is about to
+   * begin, and other servers do not run the note.
+   */
+  private void commitEnd(FiringRun run, FiringEntry ended) {
+    run.end();
+    retryingWriter
+        .commit(
+            "run/" + run.noteId() + "/" + run.version(),
+            FiringChange.commands(run.noteId(), run.session(), run.version(), ended))
+        .whenComplete(
+            (result, failure) -> LOGGER.debug("Run ended {} result={}", run, result, failure));
+  }
+
+  private boolean change(FiringRun run, UnaryOperator<FiringEntry> change) {
+    FiringEntry changed = change.apply(run.entry());
     Result result =
         Blocking.await(
             metadata.commit(
@@ -288,6 +328,15 @@ final class FiringClaims {
     if (result.getCode() == ResultCode.OK) {
       run.changed(result.getIndex(), changed);
       return true;
+    }
+    if (result.getCode() == ResultCode.CONFLICT && result.isSetCurrent()) {
+      FiringEntry current = result.getCurrent().getValue().getFiring();
+      if (run.session().equals(current.getRunnerSession())
+          && run.time() == current.getRunMillis()) {
+        // An earlier change of this run was applied, but its answer was lost.
+        run.changed(result.getCurrent().getVersion(), current);
+        return change(run, change);
+      }
     }
     LOGGER.warn("Run does not belong to this server any more {} result={}", run, result);
     return false;

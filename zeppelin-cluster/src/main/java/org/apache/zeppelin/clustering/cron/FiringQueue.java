@@ -10,7 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles the firings of one note on this server, in their order and one at a time. Undecided
- * firings wait here.
+ * firings wait here, and so does a taken one until the server has a thread for its run.
+ *
+ * <p>Thread safe. Only {@link #processDue}, {@link #runTaken} and {@link #begins} block.
  */
 final class FiringQueue {
 
@@ -23,14 +25,23 @@ final class FiringQueue {
   /** Scheduled times of the due firings. */
   private final TreeSet<Long> due = new TreeSet<>();
 
-  /** True while a thread decides firings or runs the note. */
-  private boolean working;
+  /** The last firing of this server's scheduler that was due while the note had a run. */
+  private long skipsUntil;
+
+  /** True from the request for a thread that decides firings until its end. */
+  private boolean deciding;
 
   /** True if something has changed since that thread began its decision. */
   private boolean again;
 
+  /** True if that thread must ask the owner about an undecided firing. */
+  private boolean asks;
+
   private boolean rechecks;
   private FiringRun run;
+
+  /** False while the run waits for a thread. */
+  private boolean started;
 
   FiringQueue(String noteId, FiringClaims claims, Callbacks callbacks) {
     this.noteId = noteId;
@@ -46,47 +57,25 @@ final class FiringQueue {
     /** Calls {@link FiringQueue#recheck} after the waiting time. */
     void recheckLater(FiringQueue firings);
 
+    /** Calls {@link FiringQueue#runTaken} on another thread, after the runs that wait already. */
+    void runInTurn(FiringQueue firings);
+
     /** Runs the note as its schedule does. Returns when the run has ended. */
-    void run(String noteId);
+    void run(String noteId, long time);
 
     /** Asks the server to decide the firing. */
     void ask(String server, String noteId, long time);
   }
 
-  /**
-   * Handles a firing of this server's scheduler.
-   *
-   * @return true if the calling thread must run the note, and call {@link #ended} after it
-   */
-  boolean onFiring(long time) {
-    FiringRun running;
+  /** Handles a firing of this server's scheduler. */
+  void onFiring(long time) {
     synchronized (this) {
-      running = run;
-      if (running == null) {
-        due.add(time);
-        if (working) {
-          again = true;
-          return false;
-        }
-        working = true;
+      due.add(time);
+      if (run != null) {
+        skipsUntil = Math.max(skipsUntil, time);
       }
     }
-    if (running != null) {
-      if (!claims.skip(running, time)) {
-        add(time);
-      }
-      return false;
-    }
-    boolean goesOn = false;
-    try {
-      boolean runs = advance(false);
-      goesOn = true;
-      return runs;
-    } finally {
-      if (!goesOn) {
-        stopped();
-      }
-    }
+    changed();
   }
 
   /** Adds a firing that another server has reported, or that a lost server has left. */
@@ -97,24 +86,31 @@ final class FiringQueue {
       }
       due.add(time);
     }
-    callbacks.processSoon(this);
+    changed();
   }
 
-  /** True while no firing is due, and no thread decides firings or runs the note. */
+  synchronized boolean isDeciding() {
+    return deciding;
+  }
+
+  /** True from the decision to run a firing until the end of its run. */
+  synchronized boolean hasRun() {
+    return run != null;
+  }
+
+  /** True while no firing is due, is being decided, or has a run. */
   synchronized boolean idle() {
-    return due.isEmpty() && !working;
+    return due.isEmpty() && !isDeciding() && !hasRun();
   }
 
   /** Checks due firings again after a change in the metadata. */
   void changed() {
     synchronized (this) {
-      if (due.isEmpty()) {
+      again = deciding;
+      if (deciding || due.isEmpty()) {
         return;
       }
-      again = working;
-      if (working) {
-        return;
-      }
+      deciding = true;
     }
     callbacks.processSoon(this);
   }
@@ -123,115 +119,51 @@ final class FiringQueue {
   void recheck() {
     synchronized (this) {
       rechecks = false;
+      asks = !due.isEmpty();
     }
-    processDue(true);
+    changed();
   }
 
+  /** Decides the due firings in their order. */
   void processDue() {
-    processDue(false);
-  }
-
-  private void processDue(boolean ask) {
-    synchronized (this) {
-      if (working) {
-        again = true;
-        return;
-      }
-      working = true;
-    }
     boolean goesOn = false;
     try {
-      while (advance(ask)) {
-        try {
-          callbacks.run(noteId);
-        } finally {
-          endRun();
-        }
-      }
+      advance();
       goesOn = true;
     } finally {
       if (!goesOn) {
-        stopped();
+        pause();
       }
     }
   }
 
-  /** Called when the working thread has failed. Due firings are checked again later. */
-  private synchronized void stopped() {
-    working = false;
-    if (!due.isEmpty() && !rechecks) {
-      rechecks = true;
-      callbacks.recheckLater(this);
-    }
-  }
-
-  /** The scheduled time of the present run. */
-  synchronized long running() {
-    return run.time();
-  }
-
-  /** Must be called before the run gives a paragraph to an interpreter. */
-  void begins() throws IOException {
-    FiringRun present;
-    synchronized (this) {
-      present = run;
-    }
-    if (present != null) {
-      claims.begin(present);
-    }
-  }
-
-  /** Ends the run that {@link #onFiring} requested. */
-  void ended() {
-    boolean more;
-    try {
-      endRun();
-    } finally {
-      synchronized (this) {
-        working = false;
-        more = !due.isEmpty();
-      }
-    }
-    if (more) {
-      callbacks.processSoon(this);
-    }
-  }
-
-  private void endRun() {
-    FiringRun over;
-    synchronized (this) {
-      over = run;
-      run = null;
-    }
-    if (over != null) {
-      claims.end(over);
-    }
-  }
-
-  /**
-   * Decides the due firings in their order. Called by the working thread only.
-   *
-   * @return true if the caller must run the note; false if there is nothing more to do now
-   */
-  private boolean advance(boolean ask) {
+  private void advance() {
     while (true) {
       long time;
+      FiringRun present;
       synchronized (this) {
-        forgetLate();
-        if (due.isEmpty()) {
-          working = false;
-          return false;
+        present = run;
+        if (present == null) {
+          forgetLate();
+        }
+        if (due.isEmpty() || (present != null && due.first() > skipsUntil)) {
+          deciding = false;
+          asks = false;
+          return;
         }
         time = due.first();
         again = false;
       }
-      FiringClaims.Outcome outcome = claims.decide(noteId, time);
+      FiringClaims.Outcome outcome =
+          present == null ? claims.decide(noteId, time) : claims.skip(present, time);
+      boolean ask;
       synchronized (this) {
         Optional<FiringRun> taken = outcome.run();
         if (taken.isPresent()) {
           run = taken.get();
           due.remove(run.time());
-          return true;
+          callbacks.runInTurn(this);
+          continue;
         }
         if (!outcome.open()) {
           due.remove(time);
@@ -240,16 +172,65 @@ final class FiringQueue {
         if (again) {
           continue;
         }
-        working = false;
-        if (!rechecks) {
-          rechecks = true;
-          callbacks.recheckLater(this);
-        }
+        ask = asks;
+        pause();
       }
       if (ask) {
         outcome.other().ifPresent(other -> callbacks.ask(other, noteId, time));
       }
-      return false;
+      return;
+    }
+  }
+
+  /** Ends the decisions for now. Due firings are checked again later. */
+  private synchronized void pause() {
+    deciding = false;
+    asks = false;
+    if (!due.isEmpty() && !rechecks) {
+      rechecks = true;
+      callbacks.recheckLater(this);
+    }
+  }
+
+  /** Runs the firing that this server has taken, or leaves it to the present owner of the note. */
+  void runTaken() {
+    FiringRun taken;
+    synchronized (this) {
+      taken = run;
+    }
+    try {
+      if (claims.start(taken)) {
+        synchronized (this) {
+          started = true;
+        }
+        try {
+          callbacks.run(noteId, taken.time());
+        } finally {
+          claims.end(taken);
+        }
+      }
+    } finally {
+      synchronized (this) {
+        if (!started) {
+          // This server may be the next owner itself.
+          due.add(taken.time());
+        }
+        run = null;
+        started = false;
+      }
+      changed();
+    }
+  }
+
+  /** Must be called before a paragraph of the note goes to an interpreter. */
+  void begins() throws IOException {
+    FiringRun present;
+    synchronized (this) {
+      // While the run waits, the paragraph is a user's. No other server would run a begun firing.
+      present = started ? run : null;
+    }
+    if (present != null) {
+      claims.begin(present);
     }
   }
 

@@ -14,6 +14,7 @@ final class FiringRun {
   private final long time;
   private long version;
   private FiringEntry entry;
+  private boolean ended;
 
   FiringRun(String noteId, String session, long version, FiringEntry entry) {
     this.noteId = noteId;
@@ -47,6 +48,15 @@ final class FiringRun {
   void changed(long newVersion, FiringEntry changed) {
     version = newVersion;
     entry = changed;
+  }
+
+  /** True when the last change of the entry is on its way. No other change may overtake it. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  void end() {
+    ended = true;
   }
 
   @Override

@@ -19,8 +19,14 @@ public interface LocalCron {
   /** True while something runs in the note on this server. */
   boolean busy(String noteId) throws IOException;
 
+  /** True if the cluster has a record of a run for this firing, present or ended. */
+  boolean hasStarted(String noteId, long scheduledMillis);
+
+  /** True when this server has begun to stop, so that a new run would fail. */
+  boolean isStopping();
+
   /** Runs the note as its schedule does. Returns when the run has ended. */
-  void run(String noteId);
+  void run(String noteId, long scheduledMillis);
 
   /** Records a firing that was skipped because the note was still running. Does not block. */
   void skipped(String noteId, long scheduledMillis);

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.cron;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
@@ -17,8 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
@@ -43,10 +44,14 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
-/** Three servers with real Raft and one scheduled note. */
+/** Three servers with real Raft and scheduled notes. Each executes one run at a time. */
 public class CronCoordinatorTest {
 
   private static final String NOTE = "note";
+
+  /** A note whose run lasts until the test ends it. */
+  private static final String LONG = "long";
+
   private static final long WAIT_MILLIS = 200;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -56,6 +61,12 @@ public class CronCoordinatorTest {
 
   /** The scheduled times for which the note has run, on any server. */
   private final List<Long> runs = new CopyOnWriteArrayList<>();
+
+  /** Further notes that have run, on any server. */
+  private final List<String> others = new CopyOnWriteArrayList<>();
+
+  /** The scheduled times for which the note has a record of a run. */
+  private final Set<Long> recorded = ConcurrentHashMap.newKeySet();
 
   private final List<Long> skipped = new CopyOnWriteArrayList<>();
   private final List<Long> missed = new CopyOnWriteArrayList<>();
@@ -69,6 +80,13 @@ public class CronCoordinatorTest {
 
     volatile String removed = "";
     volatile boolean unreachable;
+    volatile boolean stopping;
+
+    /** The note whose next run sends no paragraph, and lasts until {@link #ended}. */
+    volatile String held = "";
+
+    final Semaphore holding = new Semaphore(0);
+    final Semaphore ends = new Semaphore(0);
 
     /** Times that are not in the schedule of this server. */
     final Set<Long> unscheduled = ConcurrentHashMap.newKeySet();
@@ -83,7 +101,8 @@ public class CronCoordinatorTest {
               this,
               this,
               (key, commands) -> node.metadata.commit(commands),
-              WAIT_MILLIS);
+              WAIT_MILLIS,
+              1);
       node.serve(firings::asked);
     }
 
@@ -146,11 +165,32 @@ public class CronCoordinatorTest {
     }
 
     @Override
-    public void run(String noteId) {
+    public boolean hasStarted(String noteId, long scheduledMillis) {
+      return recorded.contains(scheduledMillis);
+    }
+
+    @Override
+    public boolean isStopping() {
+      return stopping;
+    }
+
+    @Override
+    public void run(String noteId, long scheduledMillis) {
       try {
-        begin();
+        if (noteId.equals(held)) {
+          held = "";
+          holding.release();
+          ends.acquire();
+        } else if (noteId.equals(NOTE)) {
+          begin();
+        } else {
+          firings.begins(noteId);
+          others.add(noteId);
+        }
       } catch (IOException e) {
         // Another server runs the note.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
     }
 
@@ -182,12 +222,34 @@ public class CronCoordinatorTest {
       return Blocking.await(node.metadata.get(Keys.firing(NOTE))).get().getValue().getFiring();
     }
 
-    /** Fires the schedule on this server, and runs the note if this server must do that. */
-    void onFiring(long time) throws IOException {
-      if (firings.onFiring(NOTE, time)) {
-        run(NOTE);
-        firings.ended(NOTE);
-      }
+    /** Fires the schedule on this server, and waits for its decision and for a run here. */
+    void onFiring(long time) throws Exception {
+      decide(NOTE, time);
+      awaitQuiet(NOTE);
+    }
+
+    /** Fires the schedule on this server, and waits until it has taken, skipped or left it. */
+    void decide(String noteId, long time) throws Exception {
+      firings.onFiring(noteId, time);
+      TestNodes.await("the decision", () -> !firings.of(noteId).isDeciding());
+    }
+
+    /** Fires the schedule, and waits until this server is in the run. */
+    void hold(String noteId, long time) throws Exception {
+      held = noteId;
+      decide(noteId, time);
+      TestNodes.await("the start of the run", holding::tryAcquire);
+    }
+
+    /** Ends the run that {@link #hold} has started. */
+    void ended(String noteId) throws Exception {
+      ends.release();
+      awaitQuiet(noteId);
+    }
+
+    private void awaitQuiet(String noteId) throws Exception {
+      FiringQueue queue = firings.of(noteId);
+      TestNodes.await("the end of the run", () -> !queue.hasRun() && !queue.isDeciding());
     }
   }
 
@@ -253,16 +315,14 @@ public class CronCoordinatorTest {
     assertEquals(upTo(20), runs);
   }
 
-  /**
-   * Otherwise the note could move to another server between the decision and the start of the run.
-   */
+  /** Otherwise the note could move to another server before the first paragraph. */
   @Test
-  public void aNoteIsInUseFromTheDecisionToTheEndOfItsRun() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+  public void aNoteIsInUseFromTheStartToTheEndOfItsRun() throws Exception {
+    local(0).hold(NOTE, 1);
     assertEquals(1, local(0).uses.get());
-    local(0).onFiring(2);
+    local(0).decide(NOTE, 2);
     assertEquals("a skipped firing does not use the note", 1, local(0).uses.get());
-    local(0).firings.ended(NOTE);
+    local(0).ended(NOTE);
     assertEquals(0, local(0).uses.get());
     local(0).unscheduled.add(3L);
     local(0).onFiring(3);
@@ -292,9 +352,9 @@ public class CronCoordinatorTest {
   /** Otherwise the note would stay on its server, and delay every drain. */
   @Test
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     local(0).firings.removed(NOTE, true);
-    local(0).firings.ended(NOTE);
+    local(0).ended(NOTE);
     assertEquals(0, local(0).uses.get());
   }
 
@@ -322,7 +382,7 @@ public class CronCoordinatorTest {
 
   @Test
   public void theNextOwnerRunsAFiringThatWasTakenButNotBegun() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     for (int server = 1; server < nodes.size(); server++) {
       local(server).onFiring(1);
       local(server).onFiring(2);
@@ -336,17 +396,17 @@ public class CronCoordinatorTest {
   /** A drained server gives away its notes after a time limit, also while a process starts. */
   @Test
   public void theNextOwnerRunsAFiringWhoseServerLostTheNoteBeforeTheRunBegan() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     loseNote();
-    local(0).firings.ended(NOTE);
+    local(0).ended(NOTE);
     awaitRun(1);
     assertEquals(upTo(1), runs);
   }
 
   @Test
   public void aRunThatEndsWithoutAParagraphIsNotRepeated() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
-    local(0).firings.ended(NOTE);
+    local(0).hold(NOTE, 1);
+    local(0).ended(NOTE);
     local(1).onFiring(1);
     local(0).onFiring(2);
     awaitRun(2);
@@ -360,7 +420,7 @@ public class CronCoordinatorTest {
 
   @Test
   public void aRunThatHadBegunIsNotRepeated() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     local(0).begin();
     local(1).onFiring(1);
     crash(0);
@@ -372,7 +432,7 @@ public class CronCoordinatorTest {
 
   @Test
   public void aServerThatLostItsSessionCannotBeginARun() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     Local other = local(1);
     String taken = local(0).entry().getRunnerSession();
     Blocking.await(
@@ -411,17 +471,121 @@ public class CronCoordinatorTest {
 
   @Test
   public void firingsDuringARunAreSkippedOnAllServers() throws Exception {
-    assertTrue(local(0).firings.onFiring(NOTE, 1));
+    local(0).hold(NOTE, 1);
     local(0).begin();
     for (Local local : locals) {
-      assertFalse(local.firings.onFiring(NOTE, 2));
+      local.decide(NOTE, 2);
     }
-    local(0).firings.ended(NOTE);
+    local(0).ended(NOTE);
     for (Local local : locals) {
       local.onFiring(3);
     }
     awaitRun(3);
     assertEquals(List.of(1L, 3L), runs);
+  }
+
+  @Test
+  public void firingsWaitForTheirTurnAlsoIfOtherServersAskForThem() throws Exception {
+    local(0).hold(LONG, 1);
+    List<String> noteIds =
+        IntStream.range(0, 10).mapToObj(i -> "note-" + i).collect(Collectors.toList());
+    for (String noteId : noteIds) {
+      local(0).firings.asked(noteId, 1);
+      TestNodes.await("the firing is taken", () -> local(0).firings.of(noteId).hasRun());
+    }
+    assertEquals(List.of(), others);
+    assertEquals("notes that wait can move", 1, local(0).uses.get());
+
+    local(0).ended(LONG);
+
+    TestNodes.await("all notes have run", () -> others.size() >= noteIds.size());
+    assertEquals(noteIds, others);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aFiringRunsHoweverLongItWaitsAndLaterOnesAreRecordedAsSkipped() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    // Only another server's scheduler has this firing in time.
+    local(0).firings.asked(NOTE, 2);
+    long late = 60 * FiringChange.LATE_MILLIS;
+    local(0).decide(NOTE, late);
+
+    local(0).ended(LONG);
+
+    awaitRun(1);
+    assertEquals(List.of(1L), runs);
+    assertEquals(List.of(2L, late), skipped);
+    assertEquals(List.of(), missed);
+  }
+
+  /** No other server's scheduler has the firing, as after a restart. */
+  @Category(Slow.class)
+  @Test
+  public void aWaitingFiringOutlivesItsServerAlsoIfAUserHasRunAParagraph() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    local(0).firings.begins(NOTE);
+    crash(0);
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aWaitingFiringFollowsItsNoteToAnotherServer() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    loseNote();
+    assertEquals(Optional.empty(), local(1).otherOwner(NOTE, true));
+    local(0).ended(LONG);
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aServerThatStopsLeavesItsWaitingFiringsToTheOthers() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    local(0).stopping = true;
+    local(0).ended(LONG);
+    assertEquals(List.of(), runs);
+    crash(0);
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aFiringThatHasARecordedRunIsNotQueuedAgain() throws Exception {
+    local(0).hold(NOTE, 1);
+    recorded.add(1L);
+    loseNote();
+    local(0).ended(NOTE);
+    TestNodes.await("the end of the firing", () -> !local(2).entry().isSetRunMillis());
+    assertEquals(List.of(), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aWaitingFiringRunsAfterAChangeWhoseAnswerWasLost() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    Entry taken = Blocking.await(nodes.get(0).metadata.get(Keys.firing(NOTE))).get();
+    FiringEntry firing = taken.getValue().getFiring();
+    FiringEntry changed = FiringChange.skip(Optional.of(firing), 2);
+    Blocking.await(
+        nodes
+            .get(0)
+            .metadata
+            .commit(
+                FiringChange.commands(
+                    NOTE, firing.getRunnerSession(), taken.getVersion(), changed)));
+    local(0).ended(LONG);
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
   }
 
   @Test

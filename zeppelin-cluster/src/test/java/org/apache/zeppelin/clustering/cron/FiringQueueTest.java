@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cron;
 
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.anyString;
@@ -24,11 +23,16 @@ public class FiringQueueTest {
     when(claims.decide(anyString(), anyLong()))
         .thenThrow(new OutOfMemoryError("on purpose"))
         .thenReturn(FiringClaims.Outcome.DECIDED);
-    assertThrows(OutOfMemoryError.class, () -> firings.onFiring(60_000));
+    firings.onFiring(60_000);
+    assertThrows(OutOfMemoryError.class, firings::processDue);
     verify(callbacks).recheckLater(firings);
     firings.recheck();
+    verify(callbacks, times(2)).processSoon(firings);
+    firings.processDue();
     verify(claims, times(2)).decide("note", 60_000);
-    assertFalse(firings.onFiring(120_000));
+    firings.onFiring(120_000);
+    verify(callbacks, times(3)).processSoon(firings);
+    firings.processDue();
     verify(claims).decide("note", 120_000);
   }
 }

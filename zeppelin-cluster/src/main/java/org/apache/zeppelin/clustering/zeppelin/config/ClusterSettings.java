@@ -84,6 +84,7 @@ public final class ClusterSettings {
   private final boolean directoryIsFirst;
   private final LoginSettings logins;
   private final long cronWaitMillis;
+  private final int cronRuns;
   private final int runsKept;
   private final int runParameterBytes;
   private final long drainWaitMillis;
@@ -153,6 +154,7 @@ public final class ClusterSettings {
             reader.whole("zeppelin.cluster.login.begun.writes.per.minute", 1_200, 10),
             reader.whole("zeppelin.cluster.login.begun.max", 1_000, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
+    this.cronRuns = reader.whole("zeppelin.cluster.cron.runs.max", 10, 1);
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
@@ -364,6 +366,11 @@ public final class ClusterSettings {
    */
   public long cronWaitMillis() {
     return cronWaitMillis;
+  }
+
+  /** How many scheduled runs this server executes at a time. */
+  public int cronRuns() {
+    return cronRuns;
   }
 
   /** How many ended runs of each note are kept. */

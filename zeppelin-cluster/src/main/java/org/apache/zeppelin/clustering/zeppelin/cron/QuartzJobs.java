@@ -12,6 +12,7 @@ import org.quartz.JobBuilder;
 import org.quartz.JobDataMap;
 import org.quartz.JobDetail;
 import org.quartz.JobKey;
+import org.quartz.JobListener;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.Trigger;
@@ -31,7 +32,18 @@ public final class QuartzJobs {
   /** Null if Zeppelin schedules no notes. */
   private volatile Scheduler scheduler;
 
+  /**
+   * Also removes Zeppelin's listener, which measures jobs. A job ends before its run, and the
+   * listener would load the note on every server. {@link ZeppelinCron} records the metric instead.
+   */
   public void started(Scheduler started) {
+    try {
+      for (JobListener listener : started.getListenerManager().getJobListeners()) {
+        started.getListenerManager().removeJobListener(listener.getName());
+      }
+    } catch (SchedulerException e) {
+      LOGGER.warn("Listener of scheduled jobs not removed", e);
+    }
     scheduler = started;
   }
 

@@ -67,16 +67,7 @@ public final class ScheduledNotes implements AutoCloseable {
     this.zone = services.servers().scheduleZone();
     this.local =
         new ZeppelinCron(
-            zeppelin,
-            services.settings().zeppelin(),
-            notebook,
-            notes,
-            storage,
-            jobs,
-            zone,
-            runs,
-            this::due,
-            this::begun);
+            zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone, runs);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -85,20 +76,8 @@ public final class ScheduledNotes implements AutoCloseable {
             ownership(open),
             local,
             services.retries()::submit,
-            services.settings().cronWaitMillis());
-  }
-
-  private long due(String noteId) {
-    return firings.due(noteId);
-  }
-
-  /** A continued run may send its first paragraph only after its firing has ended. */
-  private void begun(String noteId) {
-    try {
-      firings.begins(noteId);
-    } catch (IOException e) {
-      LOGGER.info("Firing of a continued run not marked as begun note={}", noteId, e);
-    }
+            services.settings().cronWaitMillis(),
+            services.settings().cronRuns());
   }
 
   private static CronNoteClaims ownership(OpenNotes open) {
@@ -166,32 +145,26 @@ public final class ScheduledNotes implements AutoCloseable {
   }
 
   /**
-   * Runs the note whose job has fired, if this server must do that.
+   * Passes on the firing of a job. Does not wait for the run: if the scheduler has no free thread,
+   * it merges or drops firings.
    *
    * @param joined waits until this server has joined the cluster
    */
   public static void fires(Supplier<ScheduledNotes> joined, JobExecutionContext context) {
-    // Zeppelin's listener fails without a result.
+    // Zeppelin's listener, until it is removed, fails without a result.
     context.setResult("skipped");
     try {
       joined.get().fires(context);
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOGGER.warn("Firing skipped on this server: {}", context, e);
     }
   }
 
-  private void fires(JobExecutionContext context) throws IOException {
+  private void fires(JobExecutionContext context) {
     if (!zone.isOwn() && !SchedulePoint.isDue(context, zone.present())) {
       return;
     }
-    String noteId = context.getJobDetail().getKey().getName();
-    if (firings.onFiring(noteId, SchedulePoint.of(context))) {
-      try {
-        context.setResult(local.runWithResult(noteId));
-      } finally {
-        firings.ended(noteId);
-      }
-    }
+    firings.onFiring(context.getJobDetail().getKey().getName(), SchedulePoint.of(context));
   }
 
   /** Called before a paragraph is sent to an interpreter. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
+import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -8,10 +9,11 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
+import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -44,13 +46,7 @@ final class ZeppelinCron implements LocalCron {
   private final QuartzJobs jobs;
   private final ScheduleZone zone;
   private final ZeppelinRuns runs;
-  private final ToLongFunction<String> due;
-  private final Consumer<String> begun;
 
-  /**
-   * @param due returns the scheduled time of the firing that this server has taken for a note
-   * @param begun commits that the run of that firing has begun
-   */
   ZeppelinCron(
       ZeppelinRelease zeppelin,
       ZeppelinConfiguration configuration,
@@ -59,9 +55,7 @@ final class ZeppelinCron implements LocalCron {
       NotebookRepo storage,
       QuartzJobs jobs,
       ScheduleZone zone,
-      ZeppelinRuns runs,
-      ToLongFunction<String> due,
-      Consumer<String> begun) {
+      ZeppelinRuns runs) {
     this.zeppelin = zeppelin;
     this.configuration = configuration;
     this.notebook = notebook;
@@ -70,8 +64,6 @@ final class ZeppelinCron implements LocalCron {
     this.jobs = jobs;
     this.zone = zone;
     this.runs = runs;
-    this.due = due;
-    this.begun = begun;
   }
 
   @Override
@@ -130,18 +122,56 @@ final class ZeppelinCron implements LocalCron {
   }
 
   @Override
-  public void run(String noteId) {
-    LOGGER.info("Scheduled note has run note={} result={}", noteId, runWithResult(noteId));
+  public boolean hasStarted(String noteId, long scheduledMillis) {
+    return runs.coordinator().hasStarted(noteId, scheduledMillis);
   }
 
-  /** Returns the result for Zeppelin's metric of scheduled jobs. */
-  String runWithResult(String noteId) {
-    return runs.runScheduled(noteId, due.applyAsLong(noteId), begun);
+  @Override
+  public boolean isStopping() {
+    return runs.isStopping();
+  }
+
+  /** The firing may have waited for long, so the note may have changed since the decision. */
+  @Override
+  public void run(String noteId, long scheduledMillis) {
+    if (!notes.getNotesInfo().containsKey(noteId)) {
+      return;
+    }
+    try {
+      if (!present(noteId) || zeppelin.withNote(notes, noteId, false, ZeppelinCron::cron) == null) {
+        RunCoordinator coordinator = runs.coordinator();
+        coordinator.notStarted(
+            coordinator.newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(scheduledMillis),
+            Run.Outcome.CANCELLED,
+            "The schedule was removed, or the note was moved to the trash, while the run waited");
+        return;
+      }
+      if (busy(noteId)) {
+        skipped(noteId, scheduledMillis);
+        return;
+      }
+    } catch (IOException | RuntimeException e) {
+      // The run reads the note too, and records its failure.
+      LOGGER.debug("Scheduled note not checked note={}", noteId, e);
+    }
+    long begin = System.nanoTime();
+    String result = runs.runScheduled(noteId, scheduledMillis);
+    LOGGER.info("Scheduled note has run note={} result={}", noteId, result);
+    measure(noteId, result, System.nanoTime() - begin);
   }
 
   @Override
   public void skipped(String noteId, long scheduledMillis) {
     runs.skipped(noteId, scheduledMillis);
+    measure(noteId, "skipped", 0);
+  }
+
+  /** Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. */
+  private void measure(String noteId, String result, long nanos) {
+    String path = notes.getNotesInfo().getOrDefault(noteId, "unknown");
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    Metrics.timer("cronjob", "nodeid", noteId, "name", name, "result", result)
+        .record(nanos, TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -272,15 +272,9 @@ public final class ZeppelinRuns implements LocalRuns {
   /**
    * Runs a note for its schedule, until the run ends or leaves this server.
    *
-   * @param continued gets the id of the note if another server has started the run of this firing
    * @return the result for Zeppelin's metric of scheduled jobs
    */
-  public String runScheduled(String noteId, long dueMillis, Consumer<String> continued) {
-    if (coordinator.hasStarted(noteId, dueMillis)) {
-      // A lost server has committed the run, but sent no paragraph.
-      continued.accept(noteId);
-      return "continued";
-    }
+  public String runScheduled(String noteId, long dueMillis) {
     onScheduled.accept(noteId);
     try {
       Note note = note(noteId);
@@ -516,7 +510,7 @@ public final class ZeppelinRuns implements LocalRuns {
     return member.recovery();
   }
 
-  boolean isStopping() {
+  public boolean isStopping() {
     return member.isStopping();
   }
 

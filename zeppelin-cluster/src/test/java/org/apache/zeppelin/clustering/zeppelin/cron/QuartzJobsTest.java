@@ -10,6 +10,7 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.After;
 import org.junit.Before;
@@ -20,6 +21,7 @@ import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.TriggerKey;
 import org.quartz.impl.DirectSchedulerFactory;
+import org.quartz.listeners.BroadcastJobListener;
 
 /** Jobs in a real scheduler that is not started. */
 public class QuartzJobsTest {
@@ -60,6 +62,14 @@ public class QuartzJobsTest {
   public void anInvalidScheduleEndsTheFormerOne() throws SchedulerException {
     jobs.schedule(NOTE, "every night", Map.of());
     assertNull(schedule());
+  }
+
+  /** It would count each firing on each server, with the duration of a job that does not wait. */
+  @Test
+  public void zeppelinsListenerIsRemoved() throws SchedulerException {
+    scheduler.getListenerManager().addJobListener(new BroadcastJobListener("metric"));
+    jobs.started(scheduler);
+    assertEquals(List.of(), scheduler.getListenerManager().getJobListeners());
   }
 
   @Test

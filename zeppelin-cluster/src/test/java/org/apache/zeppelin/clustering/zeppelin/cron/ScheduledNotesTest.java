@@ -39,6 +39,7 @@ public class ScheduledNotesTest {
   @Before
   public void up() throws IOException {
     when(services.servers().id()).thenReturn("host1:6000");
+    when(services.settings().cronRuns()).thenReturn(1);
     when(writes.submit(anyString(), any()))
         .thenReturn(CompletableFuture.completedFuture(new Result()));
     when(zeppelin.withNote(any(NoteManager.class), eq(NOTE), eq(false), any()))
