@@ -19,6 +19,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  typing in that note
   import         three new servers import the notes of one of them, three notes
                  with 30 MB each: duration, and edits meanwhile, compared with edits after it
+  schedules      three servers run notes that are all scheduled for the same second: time until the
+                 last run has ended. Fails unless each note has run once, has its result and is
+                 recorded as succeeded, and no process is left. The JVMs compile little
   scale          53 simulated servers with 10,000 processes and 20,000 notes, without Zeppelin: load
                  of the leader, placement, events, snapshots, restart
   server         start time, memory and threads of an idle Zeppelin server with the module, with and
@@ -35,7 +38,10 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  actions when no server is lost
 
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
-                 pauses (default: 60); for import, the number of notes (default: 20000)
+                 pauses (default: 60); for import, the number of notes (default: 20000); the same
+                 for schedules (default: 1000)
+  --processes PERCENT  with schedules: share of the notes that start an interpreter process
+                 (default: 100); the others have a %conf paragraph
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -57,6 +63,7 @@ rounds=''
 form=text
 tls=false
 shared=false
+processes=''
 zeppelin=''
 dir=$root/target/bench
 (($#)) || {
@@ -74,6 +81,7 @@ case $what in
   cost) rounds=1 ;;
   team) rounds=60 ;;
   import) rounds=20000 ;;
+  schedules) rounds=1000 ;;
   *) fail "unknown benchmark '$what': see --help" ;;
 esac
 shift
@@ -93,6 +101,12 @@ while (($#)); do
       (($# > 1)) || fail "$1 needs a value"
       [[ -d $2/lib ]] || fail "--zeppelin $2 is not a Zeppelin release: it has no lib"
       zeppelin=$(cd -- "$2" && pwd)
+      shift
+      ;;
+    --processes)
+      [[ $what == schedules ]] || fail "--processes can be used only with schedules"
+      [[ ${2:-} =~ ^(100|[1-9]?[0-9])$ ]] || fail "--processes needs a percentage from 0 to 100"
+      processes=$2
       shift
       ;;
     --tls) tls=true ;;
@@ -122,6 +136,7 @@ if $tls; then
   option=("$dir/certificates")
 fi
 ! $shared || option=(--shared-storage)
+[[ -z $processes ]] || option=("$processes")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
+import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
@@ -23,7 +24,7 @@ public final class Main {
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
    *     or {@code json}, and optionally a directory with certificates for {@code metadata}, or
-   *     {@code --shared-storage} for {@code notes}
+   *     {@code --shared-storage} for {@code notes}, or a percentage for {@code schedules}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -49,6 +50,9 @@ public final class Main {
         break;
       case "import":
         new ImportBench(dir, rounds, report).run();
+        break;
+      case "schedules":
+        new SchedulesBench(dir, rounds, Integer.parseInt(option.orElse("100")), report).run();
         break;
       case "team":
         new TeamBench(dir, rounds, report).run();

@@ -224,7 +224,13 @@ class ZeppelinClient extends RestClient {
    */
   <T> T await(String what, Question<T> question, Predicate<T> fits)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(AWAIT_SECONDS);
+    return await(what, AWAIT_SECONDS, LAST_POLL_MILLIS, question, fits);
+  }
+
+  /** The same with another time limit, and another longest pause between two questions. */
+  <T> T await(String what, long seconds, long pollMillis, Question<T> question, Predicate<T> fits)
+      throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     T answer = null;
     IOException error = null;
     long pause = FIRST_POLL_MILLIS;
@@ -239,7 +245,7 @@ class ZeppelinClient extends RestClient {
         error = e;
       }
       TimeUnit.MILLISECONDS.sleep(pause);
-      pause = Math.min(2 * pause, LAST_POLL_MILLIS);
+      pause = Math.min(2 * pause, pollMillis);
     }
     throw new AssertionError(what + ": timed out; last answer: " + answer + logs.get(), error);
   }
