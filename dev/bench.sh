@@ -34,14 +34,20 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  compared with those after a sixth of the time
   cost           processor time of the servers for each note of ten users, with little compilation:
                  one plain Zeppelin, compared with three servers with and without sticky sessions
+  busy           notes that twelve users complete without pauses, with a random server for each
+                 page; compared with one plain Zeppelin
+  run            a run of 1,000 short paragraphs; compared with the paragraphs that one plain
+                 Zeppelin finishes in the same time
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
 
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
                  pauses (default: 60); for import, the number of notes (default: 20000); the same
-                 for schedules (default: 1000)
+                 for schedules (default: 1000); for run, the number of paragraphs
   --processes PERCENT  with schedules: share of the notes that start an interpreter process
                  (default: 100); the others have a %conf paragraph
+  --seconds N    with busy: how long the users work (default: 240)
+  --module JAR   with run: also compare with three servers that have this build of the module
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -61,6 +67,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 rounds=''
 form=text
+module=''
 tls=false
 shared=false
 processes=''
@@ -80,6 +87,8 @@ case $what in
   failover) rounds=10 ;;
   cost) rounds=1 ;;
   team) rounds=60 ;;
+  busy) rounds=240 ;;
+  run) rounds=1000 ;;
   import) rounds=20000 ;;
   schedules) rounds=1000 ;;
   *) fail "unknown benchmark '$what': see --help" ;;
@@ -87,12 +96,13 @@ esac
 shift
 while (($#)); do
   case $1 in
-    --rounds | --dir)
+    --rounds | --seconds | --dir)
+      [[ $1 != --seconds || $what == busy ]] || fail "--seconds can be used only with busy"
       (($# > 1)) || fail "$1 needs a value"
       if [[ $1 == --dir ]]; then
         dir=$2
       else
-        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "--rounds $2: it must be a number from 1 to 99999"
+        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "$1 $2: it must be a number from 1 to 99999"
         rounds=$2
       fi
       shift
@@ -107,6 +117,13 @@ while (($#)); do
       [[ $what == schedules ]] || fail "--processes can be used only with schedules"
       [[ ${2:-} =~ ^(100|[1-9]?[0-9])$ ]] || fail "--processes needs a percentage from 0 to 100"
       processes=$2
+      shift
+      ;;
+    --module)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ $what == run ]] || fail "--module can be used only with run"
+      [[ -f $2 ]] || fail "--module $2: there is no such file"
+      module=$(cd -- "$(dirname -- "$2")" && pwd)/$(basename -- "$2")
       shift
       ;;
     --tls) tls=true ;;
@@ -137,6 +154,7 @@ if $tls; then
 fi
 ! $shared || option=(--shared-storage)
 [[ -z $processes ]] || option=("$processes")
+[[ -z $module ]] || option=("$module")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
