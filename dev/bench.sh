@@ -11,8 +11,16 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
 
   metadata       reads and writes of the metadata on three servers without Zeppelin; compared with
                  the disk and the loopback network of the machine
-  start          time until the first result of a paragraph, and of later ones, if the interpreter
-                 process is on another server; compared with one plain Zeppelin
+  start          time until a browser has a result, on three new servers; compared with one new plain
+                 Zeppelin. The browser is not on the owner of the note. The rows, in this order:
+                   cold       open a note and run Spark at once, without a process or class archive
+                   md         open a note, read it for 5 s, run %md; memory of the warm process
+                   short      a short paragraph in a running process
+                   all        "Run all" of 40 short paragraphs
+                   elsewhere  browser on the owner, process on another server: short paragraphs, and
+                              the first one after a restart of the interpreter
+                   spark      as md, with Spark; reads until the process is warm, at most a minute
+                 cold and spark need SPARK_HOME, and --zeppelin with a release that has %spark
   notes          runs and edits through a server that does not own the note, also with 200 browsers
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
@@ -36,6 +44,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
 
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
                  pauses (default: 60); for import, the number of notes (default: 20000)
+  --rows A,B     with start: measure only these rows
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -55,6 +64,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 rounds=''
 form=text
+rows=''
 tls=false
 shared=false
 zeppelin=''
@@ -95,6 +105,13 @@ while (($#)); do
       zeppelin=$(cd -- "$2" && pwd)
       shift
       ;;
+    --rows)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ $2, =~ ^((cold|md|short|all|elsewhere|spark),)+$ ]] ||
+        fail "--rows $2: the rows are cold, md, short, all, elsewhere and spark"
+      rows=$2
+      shift
+      ;;
     --tls) tls=true ;;
     --shared-storage) shared=true ;;
     --json) form=json ;;
@@ -102,6 +119,7 @@ while (($#)); do
   esac
   shift
 done
+[[ -z $rows || $what == start ]] || fail "--rows can be used only with start"
 $tls && [[ $what != metadata ]] && fail "--tls can be used only with metadata"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $dir == /* ]] || dir=$PWD/$dir
@@ -122,6 +140,7 @@ if $tls; then
   option=("$dir/certificates")
 fi
 ! $shared || option=(--shared-storage)
+[[ -z $rows ]] || option=("$rows")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \

@@ -22,8 +22,8 @@ public final class Main {
 
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
-   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, or
-   *     {@code --shared-storage} for {@code notes}
+   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
+   *     rows for {@code start}, or {@code --shared-storage} for {@code notes}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -42,7 +42,7 @@ public final class Main {
         new FailoverBench(dir, rounds, report).run();
         break;
       case "start":
-        new StartBench(dir, rounds, report).run();
+        new StartBench(dir, rounds, report, option).run();
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();

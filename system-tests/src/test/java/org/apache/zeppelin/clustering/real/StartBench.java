@@ -1,91 +1,419 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
 
 /**
- * Measures how long a user waits for the first result of a paragraph, which starts an interpreter
- * process on another server, and for later results. Compares a cluster of three servers with a
- * plain Zeppelin.
+ * Measures how long a user waits for the results of paragraphs. Each round starts a plain Zeppelin,
+ * measures, and stops it. It then does the same with three servers.
  */
 public final class StartBench {
 
-  private static final int WARM_UPS = 3;
+  /** The values of {@code --rows}, in the order of their measurement. */
+  private enum Row {
+    COLD,
+    MD,
+    SHORT,
+    ALL,
+    ELSEWHERE,
+    SPARK
+  }
+
+  /** A waiting time, and its goal as a ratio to a plain Zeppelin. */
+  private enum Figure {
+    SPARK("open, read for up to a minute, run Spark", 0.1),
+    MD("open, read for 5 s, run %md", 0.3),
+    SHORT("short paragraph in a running process", 0.5),
+    ALL("\"Run all\" of 40 short paragraphs", 0.5),
+    COLD("open and run Spark at once, nothing prepared", 0.9),
+    FIRST("first %md paragraph, process started", 1.10),
+    WARM("warm %md paragraph, process on another server", 1.15);
+
+    private final String text;
+    private final double goal;
+
+    Figure(String text, double goal) {
+      this.text = text;
+      this.goal = goal;
+    }
+  }
+
+  private static final int SERVERS = 3;
+  private static final int OWNER = 1;
+  private static final int SHORT_RUNS = 40;
   private static final int WARM_RUNS = 100;
-  private static final String SETTING = "md";
+  private static final int SHORT_READING_SECONDS = 5;
+  private static final int LONG_READING_SECONDS = 60;
+
+  /** Processes that use less processor time during a short reading have ended their warm-up. */
+  private static final long QUIET_MILLIS = 400;
+
   private static final String LABELS = "zeppelin.cluster.placement.labels";
   private static final String PLAIN = "a plain Zeppelin";
-  private static final String FIRST = "first %md paragraph, process started";
-  private static final String WARM = "warm %md paragraph, process on another server";
+  private static final String COUNT = "%spark spark.range(1000).count";
+  private static final String COUNTED = " = 1000\n";
+  private static final String PARAGRAPH = "\"op\":\"PARAGRAPH\"";
+  private static final String FINISHED = "\"status\":\"FINISHED\"";
+  private static final String ERROR = "\"status\":\"ERROR\"";
 
   private final Path dir;
   private final int rounds;
   private final Report report;
+  private final Set<Row> rows = EnumSet.allOf(Row.class);
 
-  public StartBench(Path dir, int rounds, Report report) {
+  /**
+   * @param chosen names of rows, separated by commas; empty for all
+   */
+  public StartBench(Path dir, int rounds, Report report, Optional<String> chosen) {
     this.dir = dir;
     this.rounds = rounds;
     this.report = report;
+    chosen.ifPresent(
+        names ->
+            rows.retainAll(
+                Arrays.stream(names.toUpperCase(Locale.ROOT).split(","))
+                    .map(Row::valueOf)
+                    .collect(Collectors.toSet())));
   }
 
   /** Starts the servers, measures, and stops the servers. */
   public void run() throws Exception {
-    try (RealCluster plain =
-            RealCluster.up(dir.resolve("plain"), 1, RealCluster.USUAL_JVMS, "--fresh", "--plain");
-        RealCluster cluster =
-            RealCluster.up(
-                dir.resolve("cluster"),
-                3,
-                RealCluster.USUAL_JVMS,
-                "--fresh",
-                "--set",
-                "2:zeppelin.cluster.labels=there")) {
-      cluster.awaitOnline(3);
-      // The user is on server 1, and the process on server 2.
-      cluster.changeSetting(1, SETTING, StartBench::elsewhere);
-      ServedNote plainNote = new ServedNote(plain, 1, "start");
-      ServedNote note = new ServedNote(cluster, 1, "start");
-      try (Watcher plainUser = plainNote.watcher(1);
-          Watcher user = note.watcher(1)) {
-        for (int i = 0; i < WARM_UPS; i++) {
-          first(plain, plainNote, plainUser);
-          first(cluster, note, user);
-          warm(plainNote, plainUser);
-          warm(note, user);
-        }
-        System.err.println("Warm-up finished: " + WARM_UPS + " starts with 100 runs each");
-        for (int round = 0; round < rounds; round++) {
-          double plainFirst = first(plain, plainNote, plainUser);
-          report.add(FIRST, "ms", first(cluster, note, user), PLAIN, plainFirst);
-          double plainWarm = warm(plainNote, plainUser);
-          report.add(WARM, "ms", warm(note, user), PLAIN, plainWarm);
+    prepareSpark();
+    if (rows.isEmpty()) {
+      return;
+    }
+    Set<Figure> measured = EnumSet.noneOf(Figure.class);
+    for (int round = 0; round < rounds; round++) {
+      Side plain = measure("plain", 1, "--fresh", "--plain");
+      Side cluster =
+          measure("cluster", SERVERS, "--fresh", "--set", "2:zeppelin.cluster.labels=there");
+      measured.addAll(cluster.millis.keySet());
+      for (Figure figure : measured) {
+        report.add(figure.text, "ms", cluster.millis.get(figure), PLAIN, plain.millis.get(figure));
+      }
+      cluster.details.forEach(Runnable::run);
+    }
+    measured.forEach(figure -> report.atMostTimes(figure.text, figure.goal));
+  }
+
+  /** Reads Spark's files, so that the side that is first does not have to get them from disk. */
+  private void prepareSpark() throws IOException {
+    if (!rows.contains(Row.COLD) && !rows.contains(Row.SPARK)) {
+      return;
+    }
+    String zeppelin = System.getProperty("cluster.zeppelin", "");
+    String spark = System.getenv().getOrDefault("SPARK_HOME", "");
+    Path interpreter = Path.of(zeppelin, "interpreter", "spark");
+    if (zeppelin.isEmpty() || spark.isEmpty() || !Files.isDirectory(interpreter)) {
+      System.err.println(
+          "Skipping cold and spark: they need SPARK_HOME and --zeppelin with %spark");
+      rows.removeAll(Set.of(Row.COLD, Row.SPARK));
+      return;
+    }
+    for (Path folder : List.of(interpreter, Path.of(spark, "jars"))) {
+      try (Stream<Path> files = Files.list(folder)) {
+        for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
+          try (InputStream content = Files.newInputStream(file)) {
+            content.transferTo(OutputStream.nullOutputStream());
+          }
         }
       }
     }
-    report.atMostTimes(FIRST, 1.10);
-    report.atMostTimes(WARM, 1.15);
+  }
+
+  private Side measure(String name, int servers, String... options) throws Exception {
+    try (RealCluster zeppelin =
+        RealCluster.up(dir.resolve(name), servers, RealCluster.USUAL_JVMS, options)) {
+      if (servers > 1) {
+        zeppelin.awaitOnline(servers);
+      }
+      Side side = new Side(zeppelin, servers);
+      for (Row row : rows) {
+        side.measure(row);
+        System.err.println(name + ", milliseconds: " + side.millis);
+      }
+      return side;
+    }
   }
 
   static void elsewhere(JsonObject setting) {
     ZeppelinClient.setProperty(setting, LABELS, "there");
   }
 
-  private static double first(RealCluster cluster, ServedNote note, Watcher user)
-      throws IOException, InterruptedException {
-    cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
-    return ServedNote.millis(note.run(user));
+  private static long cpuMillis(List<ProcessHandle> processes) {
+    return processes.stream()
+        .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
+        .sum();
   }
 
-  private static double warm(ServedNote note, Watcher user)
-      throws IOException, InterruptedException {
-    long[] nanos = new long[WARM_RUNS];
-    for (int i = 0; i < nanos.length; i++) {
-      nanos[i] = note.run(user);
+  /** One start of a plain Zeppelin or of the cluster, and what its user does. */
+  private final class Side {
+    private final RealCluster zeppelin;
+    private final boolean plain;
+    private final List<ProcessHandle> servers = new ArrayList<>();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final int browser;
+    private final List<JsonObject> tickets = new ArrayList<>();
+    private final Map<Figure, Double> millis = new LinkedHashMap<>();
+
+    /** Adds figures without a baseline to the report. */
+    private final List<Runnable> details = new ArrayList<>();
+
+    private int marks;
+
+    Side(RealCluster zeppelin, int count) throws IOException, InterruptedException {
+      this.zeppelin = zeppelin;
+      this.plain = count == 1;
+      for (int server = 1; server <= count; server++) {
+        servers.add(ProcessHandle.of(zeppelin.pid(server)).orElseThrow());
+        // Before the first run, because a later login would warm what the user has used.
+        tickets.add(zeppelin.get(server, "/security/ticket").getAsJsonObject());
+      }
+      this.browser = count;
     }
-    return new Samples(nanos).median();
+
+    void measure(Row row) throws IOException, InterruptedException {
+      switch (row) {
+        case COLD:
+          cold();
+          break;
+        case MD:
+          markdownAfterReading();
+          break;
+        case SHORT:
+          millis.put(Figure.SHORT, repeated(browser, SHORT_RUNS));
+          break;
+        case ALL:
+          runAll();
+          break;
+        case ELSEWHERE:
+          processElsewhere();
+          break;
+        default:
+          sparkAfterReading();
+      }
+    }
+
+    private void cold() throws IOException, InterruptedException {
+      Page page = pageWithoutProcesses(COUNT);
+      long cpu = cpuMillis(servers);
+      long begin = System.nanoTime();
+      try (Watcher user = page.open(browser)) {
+        millis.put(Figure.COLD, ServedNote.millis(page.runFirst(user, COUNT) - begin));
+        detail("processor time of the servers, Spark at once", "ms", cpuMillis(servers) - cpu);
+        page.check(browser, List.of(COUNTED));
+      }
+    }
+
+    private void markdownAfterReading() throws IOException, InterruptedException {
+      Page page = pageWithoutProcesses("%md first");
+      try (Watcher user = page.open(browser)) {
+        TimeUnit.SECONDS.sleep(SHORT_READING_SECONDS);
+        detail("resident memory of the warm %md process", "MB", residentMegabytes());
+        long begin = System.nanoTime();
+        millis.put(Figure.MD, ServedNote.millis(page.runFirst(user, "%md first") - begin));
+        page.check(browser, List.of("<p>first</p>"));
+      }
+    }
+
+    private void sparkAfterReading() throws IOException, InterruptedException {
+      Page page = pageWithoutProcesses(COUNT);
+      try (Watcher user = page.open(browser)) {
+        detail("reading before the Spark run", "s", read());
+        detail("resident memory of the warm Spark process", "MB", residentMegabytes());
+        long begin = System.nanoTime();
+        millis.put(Figure.SPARK, ServedNote.millis(page.runFirst(user, COUNT) - begin));
+        page.check(browser, List.of(COUNTED));
+      }
+    }
+
+    /** Waits until more reading would prepare nothing more, and returns the seconds. */
+    private int read() throws InterruptedException {
+      int seconds = 0;
+      boolean prepared = false;
+      while (!prepared && seconds < LONG_READING_SECONDS) {
+        List<ProcessHandle> before = processes();
+        long cpu = cpuMillis(before);
+        TimeUnit.SECONDS.sleep(SHORT_READING_SECONDS);
+        seconds += SHORT_READING_SECONDS;
+        prepared =
+            before.equals(processes())
+                && (before.isEmpty() ? plain : cpuMillis(before) - cpu < QUIET_MILLIS);
+      }
+      return seconds;
+    }
+
+    /** Returns the median of the runs, which follow one that may have to start the process. */
+    private double repeated(int server, int runs) throws IOException, InterruptedException {
+      Page page = new Page(List.of("%md first"));
+      try (Watcher user = page.open(server)) {
+        page.runFirst(user, "%md first");
+        long[] nanos = new long[runs];
+        for (int i = 0; i < runs; i++) {
+          String mark = "mark-" + ++marks;
+          CompletableFuture<Long> shown = user.next(PARAGRAPH, FINISHED, shown(mark));
+          long begin = System.nanoTime();
+          user.run(page.id, page.paragraphs.get(0), "%md " + mark);
+          nanos[i] = Watcher.at(shown) - begin;
+        }
+        page.check(server, List.of("<p>mark-" + marks + "</p>"));
+        return new Samples(nanos).median();
+      }
+    }
+
+    /** The result of %md in Zeppelin's JSON, which escapes the brackets of tags. */
+    private String shown(String mark) {
+      return "\\u003cp\\u003e" + mark + "\\u003c";
+    }
+
+    private void runAll() throws IOException, InterruptedException {
+      List<String> texts = new ArrayList<>();
+      List<String> results = new ArrayList<>();
+      for (int i = 0; i < SHORT_RUNS; i++) {
+        texts.add("%md mark-" + ++marks);
+        results.add("<p>mark-" + marks + "</p>");
+      }
+      zeppelin.run(OWNER, "%md starts the process").success();
+      Page page = new Page(texts);
+      try (Watcher user = page.open(browser)) {
+        CompletableFuture<Long> shown = user.next(FINISHED, shown("mark-" + marks));
+        long begin = System.nanoTime();
+        user.runAll(page.id, page.paragraphs, texts);
+        millis.put(Figure.ALL, ServedNote.millis(Watcher.at(shown) - begin));
+        page.check(browser, results);
+      }
+    }
+
+    /** The user is on the owner of the note, and the process on server 2. */
+    private void processElsewhere() throws IOException, InterruptedException {
+      zeppelin.changeSetting(OWNER, "md", StartBench::elsewhere);
+      millis.put(Figure.WARM, repeated(OWNER, WARM_RUNS));
+      Page page = new Page(List.of("%md first"));
+      try (Watcher user = page.open(OWNER)) {
+        zeppelin.put(OWNER, "/interpreter/setting/restart/md", null);
+        long begin = System.nanoTime();
+        millis.put(Figure.FIRST, ServedNote.millis(page.runFirst(user, "%md first") - begin));
+        page.check(OWNER, List.of("<p>first</p>"));
+      }
+    }
+
+    /** Creates a note that nobody has opened, and ends all interpreter processes. */
+    private Page pageWithoutProcesses(String text) throws IOException, InterruptedException {
+      Page page = new Page(List.of(text));
+      if (!processes().isEmpty()) {
+        zeppelin.put(OWNER, "/interpreter/setting/restart/md", null);
+        if (rows.contains(Row.COLD) || rows.contains(Row.SPARK)) {
+          zeppelin.put(OWNER, "/interpreter/setting/restart/spark", null);
+        }
+      }
+      zeppelin.await("the end of all interpreter processes", this::processes, List::isEmpty);
+      return page;
+    }
+
+    private List<ProcessHandle> processes() {
+      return servers.stream().flatMap(ProcessHandle::descendants).collect(Collectors.toList());
+    }
+
+    private double residentMegabytes() {
+      return processes().stream().mapToLong(this::residentKibibytes).sum() * 1024 / 1e6;
+    }
+
+    private long residentKibibytes(ProcessHandle process) {
+      try {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+            .filter(line -> line.startsWith("VmRSS:"))
+            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+            .sum();
+      } catch (IOException ended) {
+        return 0;
+      }
+    }
+
+    private void detail(String name, String unit, double value) {
+      details.add(() -> report.add(name, unit, value));
+    }
+
+    /** A new note, which {@link #OWNER} owns. */
+    private final class Page {
+      private final String id;
+      private final List<String> paragraphs = new ArrayList<>();
+
+      Page(List<String> texts) throws IOException, InterruptedException {
+        id = zeppelin.note(OWNER, "start-" + System.nanoTime());
+        for (String text : texts) {
+          paragraphs.add(zeppelin.paragraph(OWNER, id, text));
+        }
+      }
+
+      Watcher open(int server) throws IOException, InterruptedException {
+        Watcher user = new Watcher(http, zeppelin, server, tickets.get(server - 1));
+        user.open(id);
+        return user;
+      }
+
+      /** Runs the first paragraph for the first time, and returns when its result arrived. */
+      long runFirst(Watcher user, String text) throws IOException, InterruptedException {
+        CompletableFuture<Long> ended =
+            user.next(PARAGRAPH, FINISHED).applyToEither(user.next(PARAGRAPH, ERROR), at -> at);
+        user.run(id, paragraphs.get(0), text);
+        return Watcher.at(ended);
+      }
+
+      /** Fails unless each paragraph has its result, and the note still has its first owner. */
+      void check(int server, List<String> results) throws IOException, InterruptedException {
+        for (int i = 0; i < results.size(); i++) {
+          JsonObject paragraph = zeppelin.paragraphOf(server, id, paragraphs.get(i));
+          if (!paragraph.get("status").getAsString().equals("FINISHED")
+              || !output(paragraph).contains(results.get(i))) {
+            throw new IOException("Expected the result " + results.get(i) + " in " + paragraph);
+          }
+        }
+        if (!plain && owner() != OWNER) {
+          throw new IOException("Server " + OWNER + " is no longer the owner of note " + id);
+        }
+      }
+
+      private String output(JsonObject paragraph) {
+        StringBuilder output = new StringBuilder();
+        for (JsonElement message : paragraph.getAsJsonObject("results").getAsJsonArray("msg")) {
+          output.append(message.getAsJsonObject().get("data").getAsString());
+        }
+        return output.toString();
+      }
+
+      /** The number of the server; 0 if the note has no owner. */
+      private int owner() throws IOException, InterruptedException {
+        for (JsonElement each : zeppelin.get(OWNER, "/cluster/notes").getAsJsonArray()) {
+          JsonObject note = each.getAsJsonObject();
+          if (note.get("id").getAsString().equals(id)) {
+            return zeppelin.numberOf(OWNER, note.get("owner").getAsString());
+          }
+        }
+        return 0;
+      }
+    }
   }
 }

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -103,6 +104,18 @@ final class Watcher implements AutoCloseable {
   /** Runs the paragraph with the text, as the run button does. */
   void run(String noteId, String paragraphId, String text) {
     say("RUN_PARAGRAPH", paragraph(noteId, paragraphId, text));
+  }
+
+  /** Runs the paragraphs with the texts, as "Run all" does. */
+  void runAll(String noteId, List<String> paragraphIds, List<String> texts) {
+    JsonArray paragraphs = new JsonArray();
+    for (int i = 0; i < texts.size(); i++) {
+      paragraphs.add(paragraph(noteId, paragraphIds.get(i), texts.get(i)));
+    }
+    JsonObject data = new JsonObject();
+    data.addProperty("noteId", noteId);
+    data.addProperty("paragraphs", GSON.toJson(paragraphs));
+    say("RUN_ALL_PARAGRAPHS", data);
   }
 
   private static JsonObject paragraph(String noteId, String paragraphId, String text) {
