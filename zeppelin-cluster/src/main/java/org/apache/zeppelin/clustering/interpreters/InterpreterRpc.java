@@ -77,7 +77,6 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Interpreter process not started group={}", param.getInterpreterGroupId(), e);
       String cause = e.getMessage() == null ? e.toString() : e.getMessage();
       throw new LaunchFailedException(cause, List.of(new LaunchFailure(serverId, cause)));
     }

@@ -93,6 +93,7 @@ final class ProcessLauncher {
       return running;
     } catch (IOException | RuntimeException e) {
       metrics.failed();
+      LOGGER.warn("Interpreter process not started group={}", request.interpreterGroupId(), e);
       throw e;
     }
   }
