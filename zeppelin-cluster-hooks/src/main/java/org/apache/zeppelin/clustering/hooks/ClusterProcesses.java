@@ -7,6 +7,7 @@ import java.util.Properties;
 import org.apache.thrift.TException;
 import org.apache.thrift.server.TServer;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
@@ -25,6 +26,16 @@ public interface ClusterProcesses {
 
   /** Returns environment variables for the interpreter processes that this server launches. */
   Map<String, String> environment();
+
+  /**
+   * Returns the Scala version of a Spark installation, such as 2.12.
+   *
+   * @return null when Zeppelin must ask {@code spark-submit}
+   */
+  String scalaVersion(String sparkHome);
+
+  /** Called before Zeppelin runs the script that launches the process. */
+  void launching(ExecRemoteInterpreterProcess process);
 
   /**
    * Creates the interpreter in its process, once for all servers.

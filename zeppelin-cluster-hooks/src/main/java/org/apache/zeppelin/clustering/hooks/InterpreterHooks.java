@@ -16,6 +16,7 @@ final class InterpreterHooks {
 
   static void addTo(List<Hook> hooks) {
     interpreters(hooks);
+    launches(hooks);
     events(hooks);
   }
 
@@ -93,6 +94,22 @@ final class InterpreterHooks {
               .method("interpret", STRING, "org.apache.zeppelin.interpreter.InterpreterContext")
               .advice("ConfHooks$Configure"));
     }
+  }
+
+  private static void launches(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("know Spark's Scala version without a JVM")
+            .whereThere()
+            .in("interpreter.launcher.SparkInterpreterLauncher")
+            .methodFrom("detectSparkScalaVersion", STRING)
+            .returning(STRING)
+            .advice("LaunchHooks$Scala"));
+    hooks.add(
+        Hook.forPurpose("download no libraries that a process already has")
+            .whereThere()
+            .in("interpreter.remote.ExecRemoteInterpreterProcess")
+            .method("start", STRING)
+            .advice("LaunchHooks$Script"));
   }
 
   private static void events(List<Hook> hooks) {

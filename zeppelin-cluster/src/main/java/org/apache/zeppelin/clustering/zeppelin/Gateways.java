@@ -92,7 +92,7 @@ final class Gateways implements AutoCloseable {
         new CurrentParagraph(
             () -> joined.present().map(member -> member.interpreters().output()).orElse(null));
     this.runs = new ParagraphRuns(paragraph, kept, joined::await);
-    this.processes = new ProcessGateway(serverId, connections, joined);
+    this.processes = new ProcessGateway(serverId, settings.zeppelin(), connections, joined);
     this.finder =
         new NoteFinder(
             zeppelin, this::changesTree, this::catchUp, System::nanoTime, NOTE_LIST_PAUSE_MILLIS);

@@ -9,8 +9,11 @@ import org.apache.thrift.server.TServer;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
@@ -19,14 +22,20 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 final class ProcessGateway implements ClusterProcesses {
 
   private final String self;
+  private final ZeppelinConfiguration configuration;
   private final EventConnections connections;
   private final JoinedMember joined;
 
   /**
    * @param self id of this server
    */
-  ProcessGateway(String self, EventConnections connections, JoinedMember joined) {
+  ProcessGateway(
+      String self,
+      ZeppelinConfiguration configuration,
+      EventConnections connections,
+      JoinedMember joined) {
     this.self = self;
+    this.configuration = configuration;
     this.connections = connections;
     this.joined = joined;
   }
@@ -40,6 +49,16 @@ final class ProcessGateway implements ClusterProcesses {
   @Override
   public Map<String, String> environment() {
     return Map.of(ProcessIdentity.LAUNCHED_BY, self);
+  }
+
+  @Override
+  public String scalaVersion(String sparkHome) {
+    return LaunchShortcuts.scalaVersion(sparkHome).orElse(null);
+  }
+
+  @Override
+  public void launching(ExecRemoteInterpreterProcess process) {
+    LaunchShortcuts.skipNeedlessDownload(process, configuration);
   }
 
   @Override

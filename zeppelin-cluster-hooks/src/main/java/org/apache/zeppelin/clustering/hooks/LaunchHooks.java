@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.hooks;
+
+import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
+
+/** Advice for Zeppelin's launchers, which start further JVMs before an interpreter process. */
+final class LaunchHooks {
+
+  private LaunchHooks() {}
+
+  static final class Scala {
+    private Scala() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static String enter(@Advice.Argument(0) String sparkHome) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.processes().scalaVersion(sparkHome);
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter String known, @Advice.Return(readOnly = false) String version) {
+      if (known != null) {
+        version = known;
+      }
+    }
+  }
+
+  static final class Script {
+    private Script() {}
+
+    @Advice.OnMethodEnter
+    static void enter(@Advice.This ExecRemoteInterpreterProcess process) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.processes().launching(process);
+      }
+    }
+  }
+}
