@@ -25,8 +25,9 @@ public final class Main {
 
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
-   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, or
-   *     {@code --shared-storage} for {@code notes}, or a percentage for {@code schedules}
+   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
+   *     rows for {@code start}, {@code --shared-storage} for {@code notes}, or a percentage for
+   *     {@code schedules}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -45,7 +46,7 @@ public final class Main {
         new FailoverBench(dir, rounds, report).run();
         break;
       case "start":
-        new StartBench(dir, rounds, report).run();
+        new StartBench(dir, rounds, report, option).run();
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();
