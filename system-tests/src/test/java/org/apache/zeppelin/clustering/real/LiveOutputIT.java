@@ -19,7 +19,7 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests what a page shows of running paragraphs while a server is killed or drained. The paragraphs
+ * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The paragraphs
  * end only after the page has shown what they printed during the fault.
  */
 public class LiveOutputIT {
@@ -112,6 +112,35 @@ public class LiveOutputIT {
     }
   }
 
+  @Test
+  public void managerIsPaused() throws Exception {
+    int owner = next(manager);
+    checkPaused(owner, manager);
+  }
+
+  @Test
+  public void ownerIsPaused() throws Exception {
+    int owner = next(manager);
+    checkPaused(owner, owner);
+  }
+
+  /** The server resumes while the paragraphs run, and then handles the events that it has. */
+  private void checkPaused(int owner, int paused) throws Exception {
+    String server = String.valueOf(paused);
+    try {
+      check(
+          owner,
+          next(owner),
+          () -> cluster.script("pause", server),
+          () -> {
+            cluster.script("resume", server);
+            cluster.awaitOnline(SERVERS);
+          });
+    } finally {
+      cluster.script("resume", server);
+    }
+  }
+
   private interface Fault {
     void cause() throws Exception;
   }
@@ -130,6 +159,10 @@ public class LiveOutputIT {
   }
 
   private void check(int owner, int third, Fault failure) throws Exception {
+    check(owner, third, failure, () -> {});
+  }
+
+  private void check(int owner, int third, Fault failure, Fault itsEnd) throws Exception {
     createNotes(owner);
     try (Pages pages = new Pages(third)) {
       for (int i = 0; i < notes.size(); i++) {
@@ -141,6 +174,7 @@ public class LiveOutputIT {
       pages.awaitOutputOfFault();
       int lines = lines(pages.shown(TICKING).output());
       pages.await(TICKING, output -> lines(output) > lines + 20);
+      itsEnd.cause();
       try (Pages reconnected = new Pages(third)) {
         reconnected.awaitOutputOfFault();
         reconnected.await(TICKING, output -> lines(output) > lines + 40);

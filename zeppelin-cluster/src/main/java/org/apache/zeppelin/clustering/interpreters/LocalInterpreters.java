@@ -29,9 +29,10 @@ public interface LocalInterpreters {
   /**
    * Takes over a process whose manager is lost. The process then reports to this server.
    *
+   * @param lost false if the manager hands the process over instead
    * @throws IOException when the process has ended or does not answer
    */
-  LocalProcess adopt(ProcessEntry process) throws IOException;
+  LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException;
 
   /** False if the process should run on this host but its pid belongs to another process. */
   boolean plausible(ProcessEntry process);

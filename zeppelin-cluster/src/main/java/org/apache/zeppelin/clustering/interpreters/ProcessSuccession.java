@@ -66,6 +66,10 @@ final class ProcessSuccession {
    * @throws IOException when the process neither answers nor can be ended
    */
   void adopt(Entry entry) throws IOException, StaleException {
+    adopt(entry, true);
+  }
+
+  private void adopt(Entry entry, boolean lost) throws IOException, StaleException {
     String group = entry.getValue().getProcess().getInterpreterGroupId();
     managed.taking(group);
     try {
@@ -75,16 +79,16 @@ final class ProcessSuccession {
       String former = entry.getValue().getProcess().getManager();
       LOGGER.info(
           "Taking over interpreter process entry={} formerManager={}", entry.getKey(), former);
-      connect(mine, former);
+      connect(mine, former, lost);
     } finally {
       managed.taken(group);
     }
   }
 
-  private void connect(Entry mine, String former) throws IOException, StaleException {
+  private void connect(Entry mine, String former, boolean lost) throws IOException, StaleException {
     LocalProcess process;
     try {
-      process = local.adopt(mine.getValue().getProcess());
+      process = local.adopt(mine.getValue().getProcess(), lost);
     } catch (IOException e) {
       LOGGER.warn("Interpreter process not taken over entry={}: {}", mine.getKey(), e.getMessage());
       String reason =
@@ -226,7 +230,7 @@ final class ProcessSuccession {
           servers.id() + " is being drained, or cannot connect to the process");
     }
     try {
-      adopt(present.get());
+      adopt(present.get(), false);
     } catch (IOException e) {
       throw new UnavailableException(
           servers.id() + " could not take over the process: " + e.getMessage());

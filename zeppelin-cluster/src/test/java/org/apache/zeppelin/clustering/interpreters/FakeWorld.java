@@ -99,7 +99,7 @@ public final class FakeWorld {
     }
 
     @Override
-    public LocalProcess adopt(ProcessEntry process) throws IOException {
+    public LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException {
       for (FakeProcess each : processes) {
         if (!hung && each.alive() && each.port() == process.getPort()) {
           each.reportsTo.add(server);

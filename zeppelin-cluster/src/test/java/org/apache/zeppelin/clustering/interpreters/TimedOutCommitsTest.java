@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -98,7 +99,7 @@ public class TimedOutCommitsTest {
     when(process.alive()).thenReturn(true);
     when(process.exited()).thenReturn(new CompletableFuture<>());
     when(local.groups()).thenReturn(mock(LocalGroups.class));
-    when(local.adopt(any())).thenReturn(process);
+    when(local.adopt(any(), anyBoolean())).thenReturn(process);
     when(local.start(any(), anyLong())).thenReturn(process);
     open("mine", "me");
     open("theirs", "other");
@@ -205,7 +206,7 @@ public class TimedOutCommitsTest {
     succession.resolve();
     assertEquals(process, managed.require(ref).process());
     succession.resolve();
-    verify(local).adopt(any());
+    verify(local).adopt(any(), anyBoolean());
     assertEquals(List.of(), managed.unresolved());
   }
 
@@ -227,7 +228,7 @@ public class TimedOutCommitsTest {
     apply(ProcessCommands.managedBy(entry, "other", "theirs"));
     applyTimedOut();
     succession.resolve();
-    verify(local, never()).adopt(any());
+    verify(local, never()).adopt(any(), anyBoolean());
     assertEquals(List.of(), managed.unresolved());
   }
 
@@ -237,10 +238,10 @@ public class TimedOutCommitsTest {
     applyTimedOut();
     managed.taking(GROUP);
     succession.resolve();
-    verify(local, never()).adopt(any());
+    verify(local, never()).adopt(any(), anyBoolean());
     managed.taken(GROUP);
     succession.resolve();
-    verify(local).adopt(any());
+    verify(local).adopt(any(), anyBoolean());
   }
 
   @Test
@@ -264,7 +265,7 @@ public class TimedOutCommitsTest {
     assertTrue(state.get(KEY).orElseThrow().getValue().getProcess().isSetHost());
     succession.resolve();
     assertEquals(Optional.empty(), state.get(KEY));
-    verify(local, never()).adopt(any());
+    verify(local, never()).adopt(any(), anyBoolean());
   }
 
   @Test

@@ -152,16 +152,18 @@ public final class FormerProcesses {
    * Makes the process send its events, and its requests for values of other processes, to another
    * event server. The process keeps its own values and variables.
    *
+   * @param lost false if the former manager hands the process over, and still answers its calls
    * @throws IOException when the process does not answer; a hung process never does
    */
-  void reconnect(ProcessEntry process, String eventHost, int eventPort) throws IOException {
+  void reconnect(ProcessEntry process, String eventHost, int eventPort, boolean lost)
+      throws IOException {
     try (TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS)) {
       socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
       socket.open();
       RemoteInterpreterService.Client client =
           new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
       client.reconnect(eventHost, eventPort);
-      keepValues(process, client);
+      keepValues(process, client, lost);
     } catch (TException e) {
       throw new IOException(
           "its process at "
@@ -175,8 +177,9 @@ public final class FormerProcesses {
     }
   }
 
-  private void keepValues(ProcessEntry process, RemoteInterpreterService.Client client) {
-    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", "");
+  private void keepValues(ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
+    String cause = lost ? ReconnectedProcess.LOST : "";
+    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", cause);
     if (!failures.isEmpty()) {
       LOGGER.warn(
           "Shared values of a process lost process={}: the process cannot load the module ({})."

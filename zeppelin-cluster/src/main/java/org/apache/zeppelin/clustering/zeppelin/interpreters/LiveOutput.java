@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -53,6 +55,8 @@ public final class LiveOutput implements MetadataListener {
   /** Pause between two messages with appended text, as in Zeppelin. */
   private static final long BATCH_MILLIS = 100;
 
+  private static final int REMEMBERED_TAKEOVERS = 10_000;
+
   private final RunRegistry registry;
   private final Request request;
   private final Supplier<RemoteInterpreterProcessListener> listener;
@@ -66,6 +70,13 @@ public final class LiveOutput implements MetadataListener {
   private final Map<List<String>, Stream> streams = new ConcurrentHashMap<>();
 
   private final ThreadLocal<Stream> ofThread = new ThreadLocal<>();
+
+  /**
+   * Note, paragraph and former manager of each run whose process got another manager. A paused
+   * server forwards the one event of the paragraph that it has received when it resumes.
+   */
+  private final Map<List<String>, Boolean> overtaken =
+      Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_TAKEOVERS));
 
   /** Asks a process for the output of a running paragraph. */
   public interface Request {
@@ -103,6 +114,7 @@ public final class LiveOutput implements MetadataListener {
     }
     Stream stream = new Stream(paragraph.getNote().getId(), paragraph.getId(), user);
     stream.process = process;
+    overtaken.remove(stream.through(process.manager()));
     if (continued) {
       stream.output.hold();
     }
@@ -132,6 +144,9 @@ public final class LiveOutput implements MetadataListener {
   public boolean handle(Object event, String receiver) {
     if (event instanceof OutputAppendEvent && !((OutputAppendEvent) event).isSetAppId()) {
       OutputAppendEvent append = (OutputAppendEvent) event;
+      if (isLate(append.getNoteId(), append.getParagraphId(), receiver)) {
+        return true;
+      }
       Stream stream =
           streams.computeIfAbsent(
               Arrays.asList(append.getNoteId(), append.getParagraphId()),
@@ -142,6 +157,9 @@ public final class LiveOutput implements MetadataListener {
     }
     if (event instanceof OutputUpdateEvent && !((OutputUpdateEvent) event).isSetAppId()) {
       OutputUpdateEvent update = (OutputUpdateEvent) event;
+      if (isLate(update.getNoteId(), update.getParagraphId(), receiver)) {
+        return true;
+      }
       Stream stream = streams.get(Arrays.asList(update.getNoteId(), update.getParagraphId()));
       if (stream != null) {
         stream.from(receiver).update(update.getIndex(), update.getType(), update.getData());
@@ -150,6 +168,9 @@ public final class LiveOutput implements MetadataListener {
     }
     if (event instanceof OutputUpdateAllEvent) {
       OutputUpdateAllEvent all = (OutputUpdateAllEvent) event;
+      if (isLate(all.getNoteId(), all.getParagraphId(), receiver)) {
+        return true;
+      }
       Stream stream = streams.get(Arrays.asList(all.getNoteId(), all.getParagraphId()));
       if (stream != null) {
         stream.output.replace(
@@ -163,6 +184,18 @@ public final class LiveOutput implements MetadataListener {
       return stream != null || !all.getMsg().isEmpty();
     }
     return false;
+  }
+
+  /** A late event would repeat a line, or delete the output or the result. */
+  private boolean isLate(String noteId, String paragraphId, String receiver) {
+    if (overtaken.remove(Arrays.asList(noteId, paragraphId, receiver)) == null) {
+      return false;
+    }
+    // The event is new if one Kubernetes service stands for all servers.
+    Optional.ofNullable(streams.get(Arrays.asList(noteId, paragraphId)))
+        .filter(Stream::isRun)
+        .ifPresent(Stream::requestWhole);
+    return true;
   }
 
   /** Detects a new manager, also for a paragraph that prints nothing more. */
@@ -180,6 +213,8 @@ public final class LiveOutput implements MetadataListener {
       if (stream.isRun()
           && stream.process.ref().equals(now.ref())
           && !stream.process.managerSession().equals(now.managerSession())) {
+        overtaken.put(stream.through(stream.process.manager()), true);
+        overtaken.remove(stream.through(now.manager()));
         stream.process = now;
         stream.requestWhole();
       }
@@ -246,6 +281,10 @@ public final class LiveOutput implements MetadataListener {
 
     private List<String> key() {
       return Arrays.asList(noteId, paragraphId);
+    }
+
+    private List<String> through(String server) {
+      return Arrays.asList(noteId, paragraphId, server);
     }
 
     /** Includes the manager, because a server can manage the process again later. */

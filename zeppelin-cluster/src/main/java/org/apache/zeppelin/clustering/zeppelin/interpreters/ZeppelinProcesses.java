@@ -132,7 +132,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   }
 
   @Override
-  public LocalProcess adopt(ProcessEntry process) throws IOException {
+  public LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException {
     String group = process.getInterpreterGroupId();
     if (!plausible(process)) {
       throw new IOException(
@@ -141,7 +141,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     former.reconnect(
         process,
         settings.getInterpreterEventServer().getHost(),
-        settings.getInterpreterEventServer().getPort());
+        settings.getInterpreterEventServer().getPort(),
+        lost);
     RemoteInterpreterProcess link =
         links.to(process.getSettingName(), group, process.getHost(), process.getPort(), true);
     Optional<ProcessHandle> handle =

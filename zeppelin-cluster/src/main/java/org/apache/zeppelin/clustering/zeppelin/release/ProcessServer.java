@@ -23,6 +23,15 @@ final class ProcessServer {
       NamedMember.field(
           RESEND, "org.apache.zeppelin.interpreter.InterpreterResultMessageOutput", "outList");
 
+  private static final String REMOTE = "org.apache.zeppelin.interpreter.remote.";
+  private static final String HANG_UP = "end the calls of a process to its lost manager";
+  static final NamedMember CALLS =
+      NamedMember.field(HANG_UP, REMOTE + "RemoteInterpreterEventClient", "remoteClient");
+  static final NamedMember IDLE =
+      NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "clientPool");
+  static final NamedMember CONNECTIONS =
+      NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "remoteClientFactory");
+
   private ProcessServer() {}
 
   /** Returns the thread that is Zeppelin's server for calls to this process. */

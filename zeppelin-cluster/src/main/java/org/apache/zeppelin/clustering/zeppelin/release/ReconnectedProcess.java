@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
-import java.lang.reflect.InvocationTargetException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.display.AngularObjectRegistryListener;
@@ -9,6 +8,7 @@ import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.RemoteClientFactory;
 import org.apache.zeppelin.resource.DistributedResourcePool;
 import org.apache.zeppelin.resource.Resource;
 import org.apache.zeppelin.resource.ResourceId;
@@ -22,21 +22,52 @@ import org.apache.zeppelin.resource.ResourceSet;
  * reconnect}. That call leaves the interpreter group with a resource pool and an angular registry
  * that call the former server. The constructor replaces them by a pool and a registry that call the
  * new server, and copies all values and variables. Repeating it changes nothing.
+ *
+ * <p>Calls of a process have no timeout. If the former manager is lost, the constructor therefore
+ * makes all calls to it fail, as its crash would.
  */
 @TouchesZeppelin("keep the values of a process that another server manages from now on")
 public final class ReconnectedProcess extends Application {
 
+  /** In place of the id of a paragraph, if the former manager is lost. */
+  public static final String LOST = "manager-lost";
+
+  private static final int CLOSE_ATTEMPTS = 10;
+
   /**
-   * @param context not used
-   * @throws InvocationTargetException with the exception of a method of Zeppelin
+   * @param context names {@link #LOST} or no paragraph
+   * @throws ReflectiveOperationException with the exception of a method of Zeppelin
    */
-  public ReconnectedProcess(ApplicationContext context) throws InvocationTargetException {
+  public ReconnectedProcess(ApplicationContext context) throws ReflectiveOperationException {
     super(context);
     Thread server = ProcessServer.find();
-    complete(
-        (InterpreterGroup) ProcessServer.GROUP.call(server),
-        (DistributedResourcePool) ProcessServer.POOL.call(server),
-        (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server));
+    InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(server);
+    AngularObjectRegistryListener former = group.getAngularObjectRegistry().getListener();
+    AngularObjectRegistryListener client =
+        (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server);
+    complete(group, (DistributedResourcePool) ProcessServer.POOL.call(server), client);
+    if (former != client && LOST.equals(context.getParagraphId())) {
+      hangUp(ProcessServer.CALLS.read(former));
+    }
+  }
+
+  private static void hangUp(Object calls) throws ReflectiveOperationException {
+    // First, because a call that fails is repeated on a new connection. The class is relocated.
+    Object pool = ProcessServer.IDLE.read(calls);
+    pool.getClass().getMethod("close").invoke(pool);
+    RemoteClientFactory<?> connections =
+        (RemoteClientFactory<?>) ProcessServer.CONNECTIONS.read(calls);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        connections.close();
+        return;
+      } catch (RuntimeException e) {
+        // The thread of a failed call closes its connection too, and Thrift has no lock for that.
+        if (attempt == CLOSE_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
   }
 
   private static void complete(

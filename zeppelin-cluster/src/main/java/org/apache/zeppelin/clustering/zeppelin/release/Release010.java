@@ -162,6 +162,9 @@ final class Release010 implements ZeppelinRelease {
         ProcessServer.POOL,
         ProcessServer.MESSAGES,
         ProcessServer.PARTS,
+        ProcessServer.CALLS,
+        ProcessServer.IDLE,
+        ProcessServer.CONNECTIONS,
         ProcessServer.CLIENT);
   }
 }

@@ -75,6 +75,9 @@ final class Release011 extends SinceRelease011 {
         ProcessServer.POOL,
         ProcessServer.MESSAGES,
         ProcessServer.PARTS,
+        ProcessServer.CALLS,
+        ProcessServer.IDLE,
+        ProcessServer.CONNECTIONS,
         ProcessServer.CLIENT);
   }
 }

@@ -252,7 +252,7 @@ public class FormerProcessesTest {
     pause(process);
     assertThrows(
         IOException.class,
-        () -> former.reconnect(entry(HOST, port, process.pid()), HOST, FreePorts.one()));
+        () -> former.reconnect(entry(HOST, port, process.pid()), HOST, FreePorts.one(), true));
   }
 
   /** Writes and reads shared values, as the code of users does. */
@@ -327,7 +327,7 @@ public class FormerProcessesTest {
       serveEvents();
       assertNotEquals(formerPort, eventPort);
       for (int time = 0; time < 2; time++) {
-        former.reconnect(entry(HOST, port, 0), HOST, eventPort);
+        former.reconnect(entry(HOST, port, 0), HOST, eventPort, true);
         assertEquals("green green", interpret(client, "colour"));
         assertEquals("none", interpret(client, "unknown"));
         assertTrue(client.resourcePoolGetAll().toString().contains("colour"));

@@ -157,6 +157,23 @@ public class LiveOutputTest {
   }
 
   @Test
+  public void theEventThatAPausedManagerForwardsLaterIsDropped() {
+    for (Object late :
+        List.of(
+            new OutputAppendEvent("note", "p", 0, "late", null),
+            new OutputUpdateEvent("note", "p", 0, "TEXT", "late", null),
+            new OutputUpdateAllEvent("note", "p", List.of()))) {
+      LiveOutput live = running(true, true);
+      ProcessState state = ProcessState.RUNNING;
+      live.changed(1, Keys.process("group"), entry(state, "session"), entry(state, "next"));
+      live.end();
+      assertTrue("Zeppelin would change the result", live.handle(late, "one"));
+      assertFalse(live.handle(new OutputUpdateAllEvent("note", "p", List.of()), "one"));
+    }
+    verify(server, never()).onOutputAppend("note", "p", 0, "late");
+  }
+
+  @Test
   public void formerOwnerDoesNotDirectTheEventsToItself() {
     printsThroughAnotherManager(running(false, true));
     verifyNoInteractions(registry, request);
