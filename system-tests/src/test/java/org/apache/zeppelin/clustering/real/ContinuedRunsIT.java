@@ -11,6 +11,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -62,12 +63,15 @@ public class ContinuedRunsIT {
             "zeppelin.credentials.encryptKey=0123456789abcdef");
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
     ann.awaitOnline(SERVERS);
+    for (int server = 1; server <= SERVERS; server++) {
+      int unused = server;
+      cluster.await(
+          "the scheduler of a server without a request for notes",
+          () -> cluster.log(unused),
+          log -> log.contains("NON_CLUSTERED started"));
+    }
     // Otherwise Zeppelin runs the paragraphs of several notes one after the other.
     ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "scoped"));
-    for (int server = 1; server <= SERVERS; server++) {
-      // The first call about notes starts Zeppelin's scheduler.
-      ann.get(server, "/notebook");
-    }
   }
 
   @AfterClass
@@ -145,10 +149,19 @@ public class ContinuedRunsIT {
       return paragraph(server, number).get("results").toString();
     }
 
+    /** Lets the note fire once. A time that has passed during the request may never fire. */
     void schedule() throws Exception {
-      ZonedDateTime due = ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(3);
-      String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
-      ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
+      for (int seconds = 3; logged("Run started").isEmpty(); seconds *= 2) {
+        ZonedDateTime due =
+            ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(seconds).withNano(0);
+        String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
+        ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
+        if (Instant.now().isBefore(due.toInstant())) {
+          return;
+        }
+        // The owner runs no firing of a schedule that was changed.
+        ann.delete(owner, "/notebook/cron/" + id);
+      }
     }
 
     /** The lines of all servers about this event, each as the server and the rest of the line. */

@@ -191,7 +191,6 @@ public class RunReportsIT {
         all -> all.get(0).equals(all.get(1)) && all.get(2).equals(all.get(3)));
     assertEquals("/night", text(POSTED.get(0), "path"));
     assertEquals(failure.get("error"), POSTED.get(0).get("error"));
-    // Server 2 has had no request for the list of notes, which starts Zeppelin's scheduler.
     cluster.await("the schedule", () -> runsOf(note), runs -> runs.toString().contains(NEVER));
     assertEquals(SERVERS, metric("failing_schedules{outcome=\"failed\""), 0);
     assertFalse(cluster.log(1).contains("s3cret") || cluster.log(2).contains("s3cret"));

@@ -104,6 +104,14 @@ public final class ClusterModule implements Cluster {
     Monitoring.publishMetrics(services, member);
     DaemonThreads.repeat(
         reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
+    DaemonThreads.repeat(reporter, this::startScheduler, 0, 1, TimeUnit.SECONDS);
+  }
+
+  /** The scheduler reads each note once, which can need a majority of servers. */
+  private void startScheduler() {
+    if (services.servers().session().isPresent()) {
+      zeppelin.startScheduler();
+    }
   }
 
   @Override

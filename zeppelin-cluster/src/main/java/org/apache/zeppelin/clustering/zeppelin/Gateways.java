@@ -5,13 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.CredentialsFile;
@@ -67,7 +65,6 @@ final class Gateways implements AutoCloseable {
   private final ProcessGateway processes;
   private final QuartzJobs jobs = new QuartzJobs();
   private final AtomicReference<SearchService> searchIndex = new AtomicReference<>();
-  private final AtomicBoolean notesRequested = new AtomicBoolean();
   private final OwnNotes own;
   private final NoteFinder finder;
   private final NoteGateway notes;
@@ -149,7 +146,7 @@ final class Gateways implements AutoCloseable {
                     settings.drainWaitMillis(),
                     System::currentTimeMillis),
                 new RunRequests(
-                    this::runsWithSchedules,
+                    () -> joined.await().runs(),
                     rights::allowed,
                     this::path,
                     path -> joined.await().tree().local().noteAt(path)),
@@ -164,15 +161,6 @@ final class Gateways implements AutoCloseable {
             user -> logins().roles(user),
             () -> services.unready().isEmpty());
     this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);
-  }
-
-  /** Zeppelin 0.10 reads the schedules only at the first REST call about notes. */
-  private Runs runsWithSchedules() {
-    Runs all = joined.await().runs();
-    if (!notesRequested.getAndSet(true)) {
-      rest.ask(new ClusterRest.Call("anonymous", "GET", "notebook", new byte[0], null, null));
-    }
-    return all;
   }
 
   private Optional<String> path(String noteId) {

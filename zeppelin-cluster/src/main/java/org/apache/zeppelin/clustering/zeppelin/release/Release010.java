@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.notebook.scheduler.SchedulerService;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -44,9 +46,27 @@ final class Release010 implements ZeppelinRelease {
           "java.lang.String",
           "org.apache.zeppelin.user.AuthenticationInfo");
 
+  private static final NamedMember SERVICES =
+      NamedMember.field(
+          "run scheduled notes without a request for notes",
+          "org.apache.zeppelin.server.ZeppelinServer",
+          "sharedServiceLocator");
+
   @Override
   public String line() {
     return "0.10";
+  }
+
+  /** This line creates the scheduler for the first REST call about notes. */
+  @Override
+  public void startScheduler() {
+    try {
+      Class.forName("org.glassfish.hk2.api.ServiceLocator")
+          .getMethod("getService", Class.class, Annotation[].class)
+          .invoke(SERVICES.read(null), SchedulerService.class, new Annotation[0]);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Zeppelin's scheduler did not start", e);
+    }
   }
 
   @Override
@@ -154,6 +174,7 @@ final class Release010 implements ZeppelinRelease {
     return List.of(
         ADD,
         SAVE,
+        SERVICES,
         NoteConnections.TABLE,
         JobQueue.QUEUE,
         SiteSettings.PROPERTIES,

@@ -34,6 +34,9 @@ public interface ZeppelinRelease {
     return FileNames.PORTABLE;
   }
 
+  /** Starts Zeppelin's scheduler, if this line does not start it with the server. Repeatable. */
+  default void startScheduler() {}
+
   /** Adds a note that the storage already has to Zeppelin's list. */
   void add(NoteManager notes, NoteInfo note) throws IOException;
 
