@@ -89,7 +89,9 @@ struct EventCall {
    * The interpreter groups one of whose processes made the call, when the sender does not know
    * whether that may make it: the receiver decides.
    */
-  5: optional set<string> unchecked
+  5: optional set<string> unchecked,
+  /** For z.run and z.runNote: the user of the paragraph that makes the call. */
+  40: optional string user
 }
 
 service ClusterManagerService {

@@ -383,11 +383,15 @@ public class ContinuedRunsIT {
     Counted revoked = new Counted(3);
     permit(revoked, "ann", "bob");
     cluster.as(1, "bob", "autumn").post(1, "/notebook/job/" + revoked.id, null);
+    Counted called = new Counted(3);
+    permit(called, "ann", "bob");
+    cluster.as(1, "bob", "autumn").run(1, "%sample run " + called.id).success();
     Ways ways = new Ways(3, 1);
-    for (Counted note : List.of(restarted, lost, configured, revoked)) {
+    for (Counted note : List.of(restarted, lost, configured, revoked, called)) {
       note.awaitRunning();
     }
     permit(revoked, "ann");
+    permit(called, "ann");
     List<JsonObject> processes = ann.processes(1);
 
     cluster.script("kill", "3");
@@ -405,10 +409,14 @@ public class ContinuedRunsIT {
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));
 
-    revoked.pass("2");
-    revoked.assertEnds("other position=2 outcome=FAILED");
-    assertEquals(List.of("1", "2"), revoked.ran());
-    assertTrue(revoked.result(1, 3), revoked.result(1, 3).contains("bob may no longer run"));
+    for (Counted note : List.of(revoked, called)) {
+      note.pass("2");
+      note.assertEnds("other position=2 outcome=FAILED");
+      assertEquals(List.of("1", "2"), note.ran());
+      assertTrue(note.result(1, 3), note.result(1, 3).contains("bob may no longer run"));
+      JsonObject runs = ann.get(1, "/cluster/runs/" + note.id).getAsJsonObject();
+      assertEquals("bob", runs.getAsJsonObject("last").get("user").getAsString());
+    }
 
     cluster.await("the second attempt", restarted::ran, ran -> ran.size() == 4);
     restarted.pass("2");

@@ -73,26 +73,36 @@ public final class EventRelay {
   public byte[] deliver(
       String server, String interpreterGroupId, byte[] message, Set<String> unchecked)
       throws IOException {
+    return deliver(
+        server,
+        new EventCall()
+            .setInterpreterGroupId(interpreterGroupId)
+            .setMessage(ByteBuffer.wrap(message))
+            .setUnchecked(unchecked.isEmpty() ? null : unchecked));
+  }
+
+  /** Like {@link #deliver}, for a call that this server has checked, with the user who makes it. */
+  public byte[] deliverFor(String user, String server, String interpreterGroupId, byte[] message)
+      throws IOException {
+    return deliver(
+        server,
+        new EventCall()
+            .setInterpreterGroupId(interpreterGroupId)
+            .setMessage(ByteBuffer.wrap(message))
+            .setUser(user));
+  }
+
+  private byte[] deliver(String server, EventCall call) throws IOException {
     Sender sender = Optional.ofNullable(idle.pollFirst()).orElseGet(() -> new Sender(serverId));
     try {
-      return deliver(server, interpreterGroupId, message, unchecked, sender);
+      return send(server, call.setSender(sender.id).setSequence(++sender.sequence));
     } finally {
       idle.addFirst(sender);
     }
   }
 
-  private byte[] deliver(
-      String server,
-      String interpreterGroupId,
-      byte[] message,
-      Set<String> unchecked,
-      Sender sender)
-      throws IOException {
-    EventCall call =
-        new EventCall(interpreterGroupId, sender.id, ++sender.sequence, ByteBuffer.wrap(message));
-    if (!unchecked.isEmpty()) {
-      call.setUnchecked(unchecked);
-    }
+  private byte[] send(String server, EventCall call) throws IOException {
+    String interpreterGroupId = call.getInterpreterGroupId();
     try {
       ByteBuffer answer =
           peers

@@ -53,13 +53,13 @@ public final class ProcessRuns {
     return runs(interpreterGroupId).get(List.of(noteId, paragraphId)) != null;
   }
 
-  /** The user for whom the process runs the paragraph, in any note. */
+  /** The last user for whom the process has run the paragraph. Copies of a note share its ids. */
   public synchronized Optional<String> userOf(String interpreterGroupId, String paragraphId) {
     return runs(interpreterGroupId).entrySet().stream()
         .filter(run -> run.getKey().get(1).equals(paragraphId))
         .map(Map.Entry::getValue)
         .filter(user -> !user.isEmpty())
-        .findFirst();
+        .reduce((earlier, later) -> later);
   }
 
   /** The notes that run or recently ran something in the process, the last one first. */

@@ -99,7 +99,7 @@ public final class Run {
     return noteId;
   }
 
-  /** The user as whom the paragraphs run. */
+  /** The user who started the run. Paragraphs run as this user, except for {@code z.runNote}. */
   public String user() {
     return user;
   }

@@ -83,7 +83,8 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean runCalled(String noteId, String caller) throws IOException {
-    return member.get().noteRuns().runCalled(noteId, caller);
+    Optional<String> user = member.get().interpreters().events().runner();
+    return member.get().noteRuns().runCalled(noteId, caller, user);
   }
 
   @Override

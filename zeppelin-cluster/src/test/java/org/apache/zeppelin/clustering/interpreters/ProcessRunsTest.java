@@ -35,6 +35,13 @@ public class ProcessRunsTest {
   }
 
   @Test
+  public void aParagraphOfTwoNotesHasTheUserOfItsLastRun() {
+    started("md", "original", "p", "ann");
+    started("md", "copy", "p", "bob");
+    assertEquals(Optional.of("bob"), runs.userOf("md", "p"));
+  }
+
+  @Test
   public void runWithoutUserAddsNoUser() {
     started("md", "n1", "p1", "");
     assertTrue(runs.ran("md", "n1", "p1"));

@@ -18,6 +18,7 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
   private static final org.apache.thrift.protocol.TField SEQUENCE_FIELD_DESC = new org.apache.thrift.protocol.TField("sequence", org.apache.thrift.protocol.TType.I64, (short)3);
   private static final org.apache.thrift.protocol.TField MESSAGE_FIELD_DESC = new org.apache.thrift.protocol.TField("message", org.apache.thrift.protocol.TType.STRING, (short)4);
   private static final org.apache.thrift.protocol.TField UNCHECKED_FIELD_DESC = new org.apache.thrift.protocol.TField("unchecked", org.apache.thrift.protocol.TType.SET, (short)5);
+  private static final org.apache.thrift.protocol.TField USER_FIELD_DESC = new org.apache.thrift.protocol.TField("user", org.apache.thrift.protocol.TType.STRING, (short)40);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new EventCallStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new EventCallTupleSchemeFactory();
@@ -27,6 +28,7 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
   private long sequence; // required
   private @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer message; // required
   private @org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> unchecked; // optional
+  private @org.apache.thrift.annotation.Nullable java.lang.String user; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -44,7 +46,11 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
      * The interpreter groups one of whose processes made the call, when the sender does not know
      * whether that may make it: the receiver decides.
      */
-    UNCHECKED((short)5, "unchecked");
+    UNCHECKED((short)5, "unchecked"),
+    /**
+     * For z.run and z.runNote: the user of the paragraph that makes the call.
+     */
+    USER((short)40, "user");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -70,6 +76,8 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
           return MESSAGE;
         case 5: // UNCHECKED
           return UNCHECKED;
+        case 40: // USER
+          return USER;
         default:
           return null;
       }
@@ -115,7 +123,7 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
   // isset id assignments
   private static final int __SEQUENCE_ISSET_ID = 0;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.UNCHECKED};
+  private static final _Fields[] optionals = {_Fields.UNCHECKED,_Fields.USER};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -130,6 +138,8 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
     tmpMap.put(_Fields.UNCHECKED, new org.apache.thrift.meta_data.FieldMetaData("unchecked", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.SetMetaData(org.apache.thrift.protocol.TType.SET, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.USER, new org.apache.thrift.meta_data.FieldMetaData("user", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EventCall.class, metaDataMap);
   }
@@ -170,6 +180,9 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
       java.util.Set<java.lang.String> __this__unchecked = new java.util.HashSet<java.lang.String>(other.unchecked);
       this.unchecked = __this__unchecked;
     }
+    if (other.isSetUser()) {
+      this.user = other.user;
+    }
   }
 
   @Override
@@ -185,6 +198,7 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
     this.sequence = 0;
     this.message = null;
     this.unchecked = null;
+    this.user = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -355,6 +369,37 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
     }
   }
 
+  /**
+   * For z.run and z.runNote: the user of the paragraph that makes the call.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getUser() {
+    return this.user;
+  }
+
+  /**
+   * For z.run and z.runNote: the user of the paragraph that makes the call.
+   */
+  public EventCall setUser(@org.apache.thrift.annotation.Nullable java.lang.String user) {
+    this.user = user;
+    return this;
+  }
+
+  public void unsetUser() {
+    this.user = null;
+  }
+
+  /** Returns true if field user is set (has been assigned a value) and false otherwise */
+  public boolean isSetUser() {
+    return this.user != null;
+  }
+
+  public void setUserIsSet(boolean value) {
+    if (!value) {
+      this.user = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -402,6 +447,14 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
       }
       break;
 
+    case USER:
+      if (value == null) {
+        unsetUser();
+      } else {
+        setUser((java.lang.String)value);
+      }
+      break;
+
     }
   }
 
@@ -423,6 +476,9 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
 
     case UNCHECKED:
       return getUnchecked();
+
+    case USER:
+      return getUser();
 
     }
     throw new java.lang.IllegalStateException();
@@ -446,6 +502,8 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
       return isSetMessage();
     case UNCHECKED:
       return isSetUnchecked();
+    case USER:
+      return isSetUser();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -508,6 +566,15 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
         return false;
     }
 
+    boolean this_present_user = true && this.isSetUser();
+    boolean that_present_user = true && that.isSetUser();
+    if (this_present_user || that_present_user) {
+      if (!(this_present_user && that_present_user))
+        return false;
+      if (!this.user.equals(that.user))
+        return false;
+    }
+
     return true;
   }
 
@@ -532,6 +599,10 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
     hashCode = hashCode * 8191 + ((isSetUnchecked()) ? 131071 : 524287);
     if (isSetUnchecked())
       hashCode = hashCode * 8191 + unchecked.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetUser()) ? 131071 : 524287);
+    if (isSetUser())
+      hashCode = hashCode * 8191 + user.hashCode();
 
     return hashCode;
   }
@@ -594,6 +665,16 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetUser(), other.isSetUser());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetUser()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.user, other.user);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -652,6 +733,16 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
         sb.append("null");
       } else {
         sb.append(this.unchecked);
+      }
+      first = false;
+    }
+    if (isSetUser()) {
+      if (!first) sb.append(", ");
+      sb.append("user:");
+      if (this.user == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.user);
       }
       first = false;
     }
@@ -764,6 +855,14 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 40: // USER
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.user = iprot.readString();
+                struct.setUserIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -818,6 +917,13 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
           oprot.writeFieldEnd();
         }
       }
+      if (struct.user != null) {
+        if (struct.isSetUser()) {
+          oprot.writeFieldBegin(USER_FIELD_DESC);
+          oprot.writeString(struct.user);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -844,7 +950,10 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
       if (struct.isSetUnchecked()) {
         optionals.set(0);
       }
-      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetUser()) {
+        optionals.set(1);
+      }
+      oprot.writeBitSet(optionals, 2);
       if (struct.isSetUnchecked()) {
         {
           oprot.writeI32(struct.unchecked.size());
@@ -853,6 +962,9 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
             oprot.writeString(_iter32);
           }
         }
+      }
+      if (struct.isSetUser()) {
+        oprot.writeString(struct.user);
       }
     }
 
@@ -869,7 +981,7 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
         struct.setSequenceIsSet(true);
         struct.message = iprot.readBinary();
         struct.setMessageIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(1);
+        java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
             org.apache.thrift.protocol.TSet _set33 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
@@ -882,6 +994,10 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
             }
           }
           struct.setUncheckedIsSet(true);
+        }
+        if (incoming.get(1)) {
+          struct.user = iprot.readString();
+          struct.setUserIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

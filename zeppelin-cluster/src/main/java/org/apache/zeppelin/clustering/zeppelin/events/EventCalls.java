@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
@@ -39,6 +40,32 @@ final class EventCalls {
    */
   Object call(String server, String about, String method, Object[] arguments, Set<String> unchecked)
       throws TException {
+    return call(
+        method, arguments, message -> cluster.events().deliver(server, about, message, unchecked));
+  }
+
+  /**
+   * Calls the event server of another server, after this server has checked the call.
+   *
+   * @param user runs the paragraph that makes the call; empty if unknown
+   */
+  Object callFor(
+      Optional<String> user, String server, String about, String method, Object[] arguments)
+      throws TException {
+    return user.isEmpty()
+        ? call(server, about, method, arguments, Set.of())
+        : call(
+            method,
+            arguments,
+            message -> cluster.events().deliverFor(user.get(), server, about, message));
+  }
+
+  private interface Delivery {
+    byte[] answerTo(byte[] message) throws IOException;
+  }
+
+  private static Object call(String method, Object[] arguments, Delivery delivery)
+      throws TException {
     EventMessage request = new EventMessage();
     invoke(
         new RemoteInterpreterEventService.Client(request.protocol()), "send_" + method, arguments);
@@ -49,7 +76,7 @@ final class EventCalls {
         new RemoteInterpreterEventService.Client(new TBinaryProtocol(answer), request.protocol());
     invoke(client, "send_" + method, arguments);
     try {
-      answer.reset(cluster.events().deliver(server, about, request.bytes(), unchecked));
+      answer.reset(delivery.answerTo(request.bytes()));
     } catch (IOException e) {
       throw new TException(e.getMessage(), e);
     }

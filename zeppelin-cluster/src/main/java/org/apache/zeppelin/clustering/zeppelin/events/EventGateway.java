@@ -59,6 +59,7 @@ public final class EventGateway {
   private final Owners owners;
   private final AuditLog audit;
   private final ThreadLocal<Relayed> relayed = new ThreadLocal<>();
+  private final ThreadLocal<String> runner = new ThreadLocal<>();
 
   public EventGateway(
       InterpreterCluster cluster,
@@ -135,7 +136,7 @@ public final class EventGateway {
         relay == null && address.isPresent() ? target(method, address.get()) : Optional.empty();
     boolean checkedThere =
         target.isPresent() && verdict.refusal().isPresent() && !verdict.caller().groups().isEmpty();
-    if (method.equals(RUN) && !checkedThere && audit.isOn()) {
+    if (method.equals(RUN) && !checkedThere) {
       runAndLog((RunParagraphsEvent) arguments[0], verdict, target);
       return new Object[] {null};
     }
@@ -159,7 +160,7 @@ public final class EventGateway {
 
   /**
    * Executes {@code z.run} or {@code z.runNote}. The server that checks the call writes its line in
-   * the audit log, because only that server has the user.
+   * the audit log, because only that server has the calling process.
    */
   private void runAndLog(RunParagraphsEvent run, Verdict verdict, Optional<String> owner)
       throws TException {
@@ -182,8 +183,9 @@ public final class EventGateway {
       require(RUN, verdict);
       outcome = Outcome.FAILED;
       if (owner.isPresent()) {
-        calls.call(owner.get(), "note " + run.getNoteId(), RUN, new Object[] {run}, Set.of());
+        calls.callFor(user, owner.get(), "note " + run.getNoteId(), RUN, new Object[] {run});
       } else {
+        runner.set(user.orElse(null));
         asChecked(() -> eventServer.runParagraphs(run));
       }
       outcome = Outcome.ACCEPTED;
@@ -192,8 +194,19 @@ public final class EventGateway {
       outcome = e.getCause() instanceof IOException ? Outcome.UNKNOWN : outcome;
       throw e;
     } finally {
-      audit.write(line, outcome);
+      runner.remove();
+      if (audit.isOn()) {
+        audit.write(line, outcome);
+      }
     }
+  }
+
+  /**
+   * The user whose paragraph has made the call of {@code z.runNote} that this thread handles. Empty
+   * if a server of an earlier release has checked the call.
+   */
+  public Optional<String> runner() {
+    return Optional.ofNullable(runner.get());
   }
 
   /**
@@ -268,7 +281,7 @@ public final class EventGateway {
       Optional<String> other = otherOwner(noteId, true);
       if (other.isPresent()) {
         return new Object[] {
-          calls.call(other.get(), "note " + noteId, method, arguments, Set.of())
+          calls.callFor(runner(), other.get(), "note " + noteId, method, arguments)
         };
       }
     }
@@ -369,9 +382,11 @@ public final class EventGateway {
   public byte[] receive(EventCall call) {
     Set<String> unchecked = call.isSetUnchecked() ? call.getUnchecked() : Set.of();
     relayed.set(new Relayed(unchecked, EventRelay.serverOf(call)));
+    runner.set(call.getUser());
     try {
       return EventCalls.handle(eventServer, call.getMessage());
     } finally {
+      runner.remove();
       relayed.remove();
     }
   }

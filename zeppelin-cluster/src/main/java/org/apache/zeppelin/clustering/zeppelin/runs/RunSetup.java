@@ -3,7 +3,9 @@
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** How a run treats its note. The names of the fields are stored as JSON. Not thread safe. */
 final class RunSetup {
@@ -27,6 +29,9 @@ final class RunSetup {
 
   /** With {@link Mode#CALL}, the user of each paragraph that differs from that of the run. */
   Map<String, String> users = new HashMap<>();
+
+  /** Those of these users who had the right to run the note. Null in runs of earlier releases. */
+  Set<String> runners = new HashSet<>();
 
   /** {@link Parameters} as JSON; null if there are none, or if they are too large. */
   String parameters;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -237,7 +238,7 @@ final class ZeppelinRun implements LocalRun {
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;
     }
-    Optional<String> refusal = refusal();
+    Optional<String> refusal = refusal(paragraphId);
     if (refusal.isPresent()) {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
@@ -270,16 +271,21 @@ final class ZeppelinRun implements LocalRun {
     }
   }
 
-  private Optional<String> refusal() {
+  private Optional<String> refusal(String paragraphId) {
     if (obstacle != null) {
       return Optional.of(
           "The run was not continued on another server: " + obstacle + ". Run the note again.");
     }
     boolean checks = setup.permitted && (continued || setup.mode == RunSetup.Mode.PAGE);
-    return checks && !runs.mayRun(note.getId(), user)
-        ? Optional.of(
-            "The run has stopped, because user " + user.getUser() + " may no longer run this note.")
-        : Optional.empty();
+    Optional<AuthenticationInfo> actor =
+        Optional.ofNullable(setup.users.get(paragraphId))
+            .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
+            .map(runs::withPresentRoles);
+    return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
+        .filter(checked -> !runs.mayRun(note.getId(), checked))
+        .map(AuthenticationInfo::getUser)
+        .map(name -> "The run has stopped, because user " + name + " may no longer run this note.")
+        .findFirst();
   }
 
   /** The properties of a process that has not started end with the server that has set them. */

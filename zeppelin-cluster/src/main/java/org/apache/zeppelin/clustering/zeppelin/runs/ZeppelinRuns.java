@@ -229,19 +229,21 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Starts a run for {@code z.runNote}. As in Zeppelin, each paragraph runs as its last user.
+   * Starts a run for {@code z.runNote}. The run belongs to its caller. As in Zeppelin, each
+   * paragraph runs as its last user: code in a shared process can name any caller.
    *
    * @param caller the paragraph that makes the call; it is left out
+   * @param runner the user of that paragraph; empty if unknown
    * @return false if Zeppelin must handle the call, because the note is missing or already running
    */
-  public boolean runCalled(String noteId, String caller) throws IOException {
+  public boolean runCalled(String noteId, String caller, Optional<String> runner) throws IOException {
     if (!owns(noteId) || !listed(noteId)) {
       return false;
     }
     Note note = note(noteId);
     List<Paragraph> paragraphs = paragraphs(note);
     paragraphs.removeIf(paragraph -> paragraph.getId().equals(caller));
-    String name = paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0));
+    String name = runner.orElse(paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0)));
     Run run = coordinator.newRun(noteId, Run.Trigger.PARAGRAPH, name).build();
     RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
     AuthenticationInfo user = withPresentRoles(name);
@@ -253,6 +255,8 @@ public final class ZeppelinRuns implements LocalRuns {
         setup.users.put(paragraph.getId(), userOf(paragraph));
       }
     }
+    setup.runners.addAll(setup.users.values());
+    setup.runners.removeIf(other -> !mayRun(noteId, withPresentRoles(other)));
     try {
       coordinator.runInBackground(run, execution);
       return true;

@@ -102,6 +102,7 @@ public class EventGatewayTest {
     when(registry.otherServerOf("note", "p")).thenReturn(Optional.of("other"));
     byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
     when(relay.deliver(any(), any(), any(), any())).thenReturn(answer);
+    when(relay.deliverFor(any(), any(), any(), any())).thenReturn(answer);
     calls(EventCaller.certainly("md"));
     audit.turn(false);
   }
@@ -232,12 +233,17 @@ public class EventGatewayTest {
     RunParagraphsEvent run = new RunParagraphsEvent("closed", List.of(), List.of(), "p");
     when(runs.ran("md", "closed", "p")).thenReturn(true);
     when(owners.other("closed", false)).thenReturn(Optional.empty());
-    assertNull("this server becomes the owner", gateway.forward("runParagraphs", of(run)));
+    gateway.forward("runParagraphs", of(run));
+    verify(server).runParagraphs(run);
     verify(owners).other("closed", false);
 
     when(owners.other("closed", false)).thenReturn(Optional.of("owner"));
     gateway.forward("runParagraphs", of(run));
     verify(relay).deliver(eq("owner"), anyString(), any(), eq(Set.of()));
+
+    when(runs.userOf("md", "p")).thenReturn(Optional.of("ann"));
+    gateway.forward("runParagraphs", of(run));
+    verify(relay).deliverFor(eq("ann"), eq("owner"), anyString(), any());
   }
 
   @Test
@@ -255,6 +261,7 @@ public class EventGatewayTest {
 
     when(owners.other("N", false)).thenReturn(Optional.of("owner"));
     when(relay.deliver(any(), any(), any(), any())).thenThrow(new IOException("no answer"));
+    when(relay.deliverFor(any(), any(), any(), any())).thenThrow(new IOException("no answer"));
     assertThrows(TException.class, () -> gateway.forward("runParagraphs", of(run)));
 
     // The owner checks this call.
