@@ -67,7 +67,9 @@ struct RestCall {
   5: required binary body,
   6: optional string contentType,
   7: optional string accept,
-  8: required string release
+  8: required string release,
+  /** The id for the run of the note that this call starts and waits for. */
+  40: optional string runId
 }
 
 struct RestAnswer {

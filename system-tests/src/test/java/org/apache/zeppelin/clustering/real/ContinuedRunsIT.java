@@ -269,6 +269,7 @@ public class ContinuedRunsIT {
         assertFalse(whole.toString(), whole.toString().contains("\"word\":\"given\""));
       }
       awaitNoProcessOf(scheduled, other);
+      answer.get(1, TimeUnit.MINUTES);
     }
   }
 
@@ -293,7 +294,6 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
-    ways.answer.get(1, TimeUnit.MINUTES);
     ann.delete(1, drain);
     ann.awaitOnline(SERVERS);
   }
@@ -402,6 +402,8 @@ public class ContinuedRunsIT {
     }
     ways.awaitContinued();
     ways.pass("2");
+    ways.blocking.awaitParagraph("4");
+    assertFalse("a blocking call waits for the end of the run", ways.answer.isDone());
     ways.pass("4");
 
     ways.assertComplete();

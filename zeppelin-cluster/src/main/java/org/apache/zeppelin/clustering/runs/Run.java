@@ -34,6 +34,9 @@ public final class Run {
     MISSED
   }
 
+  /** Begins the error of a run whose next paragraph was removed. */
+  public static final String NO_PARAGRAPH = "The note has no paragraph ";
+
   private final String id;
   private final String noteId;
   private final String user;
@@ -155,6 +158,11 @@ public final class Run {
   /** The first line of the error, or why the run did not start; empty if neither. Users' text. */
   public String error() {
     return error;
+  }
+
+  /** True if a paragraph was removed before its turn. Only this fails Zeppelin's request. */
+  public boolean lacksParagraph() {
+    return error.startsWith(NO_PARAGRAPH + failedParagraph);
   }
 
   /** 1, or more if the run was started again from its top after the loss of a machine. */

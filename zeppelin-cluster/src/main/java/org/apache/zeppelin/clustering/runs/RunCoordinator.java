@@ -60,6 +60,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private static final int CHECKS_UNTIL_FAILED = 30;
 
   private static final long SWEEP_MILLIS = 60_000;
+  private static final long END_CHECK_MILLIS = 100;
 
   /** As many as Zeppelin has for runs that no caller waits for. */
   private static final int BACKGROUND_THREADS = 50;
@@ -126,8 +127,18 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Returns a builder for a run that is requested now. */
   public Run.Builder newRun(String noteId, Run.Trigger trigger, String user) {
+    return newRun(newId(), noteId, trigger, user);
+  }
+
+  /** Returns an id for a run that another server will start. */
+  public static String newId() {
+    return RunEntries.newId();
+  }
+
+  /** Returns a builder for a run that is requested now, with a {@link #newId}. */
+  public Run.Builder newRun(String id, String noteId, Run.Trigger trigger, String user) {
     long now = System.currentTimeMillis();
-    return Run.builder(RunEntries.newId(), noteId)
+    return Run.builder(id, noteId)
         .trigger(trigger)
         .user(user)
         .dueMillis(now)
@@ -542,6 +553,35 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } catch (MetadataException e) {
       throw new IOException("The run may not have been cancelled: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Waits for the end of a run, on whichever server that is.
+   *
+   * @return the last record of the run; empty if it has not started
+   * @throws IOException if this server stops, with a message for the user
+   */
+  public Optional<Run> awaitEnd(String noteId, String runId) throws IOException {
+    try {
+      // This server's copy may lack the start of the run.
+      Blocking.await(metadata.get(RunEntries.STATE + noteId));
+    } catch (MetadataException e) {
+      LOGGER.debug("Run read from this server's copy run={}", runId, e);
+    }
+    Optional<Run> last = Optional.empty();
+    for (Optional<Run> now = find(noteId, runId); now.isPresent(); now = find(noteId, runId)) {
+      last = now;
+      if (now.get().outcome() != Run.Outcome.RUNNING) {
+        break;
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("This server is stopping. Another server continues the run", e);
+      }
+    }
+    return last;
   }
 
   @Override

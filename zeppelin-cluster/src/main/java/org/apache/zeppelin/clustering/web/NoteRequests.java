@@ -88,6 +88,16 @@ public final class NoteRequests {
     return call.equals("POST notebook") || call.equals("POST notebook/import");
   }
 
+  /** Returns whether the call runs a whole note, and waits for the end. */
+  public static boolean awaitsRun(String method, String path) {
+    return method.equals("POST") && isJob(path) && change(method, path) == Change.RESULTS;
+  }
+
+  private static boolean isJob(String path) {
+    String[] parts = parts(path);
+    return parts.length == 3 && parts[0].equals(NOTEBOOK) && parts[1].equals("job");
+  }
+
   /** Returns what a call about a note may change. An unknown call may change the note. */
   public static Change change(String method, String path) {
     String[] parts = parts(path);

@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeChanges;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -56,6 +57,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   private final ClusterServices services;
   private final Notices notices;
+  private final RestGateway rest;
   private final MemberInterpreters interpreters;
   private final NoteCleanup cleanup = new NoteCleanup();
   private final MemberTree tree;
@@ -91,6 +93,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.zeppelin = zeppelin;
     this.notebook = notebook;
     this.notices = gateways.notices();
+    this.rest = gateways.rest();
     ClusterSettings settings = services.settings();
     LoginGateway logins = gateways.logins();
     this.interpreters =
@@ -433,6 +436,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public List<Schedule> schedules() {
     return cron.schedules();
+  }
+
+  @Override
+  public Optional<String> awaitedRun() {
+    return rest.awaitedRun();
   }
 
   ScheduledNotes cron() {

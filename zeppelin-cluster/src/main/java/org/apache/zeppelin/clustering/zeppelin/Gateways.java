@@ -154,6 +154,7 @@ final class Gateways implements AutoCloseable {
                 settings.insecure() ? SecurityWarning.warning(settings) : ""),
             clientSessions,
             () -> joined.await().openNotes().requests(),
+            () -> joined.await().noteRuns().coordinator(),
             path -> joined.await().tree().local().noteAt(path),
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),

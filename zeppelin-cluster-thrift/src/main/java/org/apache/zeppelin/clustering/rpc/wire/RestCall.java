@@ -21,6 +21,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
   private static final org.apache.thrift.protocol.TField CONTENT_TYPE_FIELD_DESC = new org.apache.thrift.protocol.TField("contentType", org.apache.thrift.protocol.TType.STRING, (short)6);
   private static final org.apache.thrift.protocol.TField ACCEPT_FIELD_DESC = new org.apache.thrift.protocol.TField("accept", org.apache.thrift.protocol.TType.STRING, (short)7);
   private static final org.apache.thrift.protocol.TField RELEASE_FIELD_DESC = new org.apache.thrift.protocol.TField("release", org.apache.thrift.protocol.TType.STRING, (short)8);
+  private static final org.apache.thrift.protocol.TField RUN_ID_FIELD_DESC = new org.apache.thrift.protocol.TField("runId", org.apache.thrift.protocol.TType.STRING, (short)40);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new RestCallStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new RestCallTupleSchemeFactory();
@@ -33,6 +34,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
   private @org.apache.thrift.annotation.Nullable java.lang.String contentType; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String accept; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String release; // required
+  private @org.apache.thrift.annotation.Nullable java.lang.String runId; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -49,7 +51,11 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     BODY((short)5, "body"),
     CONTENT_TYPE((short)6, "contentType"),
     ACCEPT((short)7, "accept"),
-    RELEASE((short)8, "release");
+    RELEASE((short)8, "release"),
+    /**
+     * The id for the run of the note that this call starts and waits for.
+     */
+    RUN_ID((short)40, "runId");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -81,6 +87,8 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
           return ACCEPT;
         case 8: // RELEASE
           return RELEASE;
+        case 40: // RUN_ID
+          return RUN_ID;
         default:
           return null;
       }
@@ -124,7 +132,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
   }
 
   // isset id assignments
-  private static final _Fields[] optionals = {_Fields.CONTENT_TYPE,_Fields.ACCEPT};
+  private static final _Fields[] optionals = {_Fields.CONTENT_TYPE,_Fields.ACCEPT,_Fields.RUN_ID};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -143,6 +151,8 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     tmpMap.put(_Fields.ACCEPT, new org.apache.thrift.meta_data.FieldMetaData("accept", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.RELEASE, new org.apache.thrift.meta_data.FieldMetaData("release", org.apache.thrift.TFieldRequirementType.REQUIRED, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.RUN_ID, new org.apache.thrift.meta_data.FieldMetaData("runId", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(RestCall.class, metaDataMap);
@@ -196,6 +206,9 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     if (other.isSetRelease()) {
       this.release = other.release;
     }
+    if (other.isSetRunId()) {
+      this.runId = other.runId;
+    }
   }
 
   @Override
@@ -213,6 +226,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     this.contentType = null;
     this.accept = null;
     this.release = null;
+    this.runId = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -436,6 +450,37 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     }
   }
 
+  /**
+   * The id for the run of the note that this call starts and waits for.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getRunId() {
+    return this.runId;
+  }
+
+  /**
+   * The id for the run of the note that this call starts and waits for.
+   */
+  public RestCall setRunId(@org.apache.thrift.annotation.Nullable java.lang.String runId) {
+    this.runId = runId;
+    return this;
+  }
+
+  public void unsetRunId() {
+    this.runId = null;
+  }
+
+  /** Returns true if field runId is set (has been assigned a value) and false otherwise */
+  public boolean isSetRunId() {
+    return this.runId != null;
+  }
+
+  public void setRunIdIsSet(boolean value) {
+    if (!value) {
+      this.runId = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -507,6 +552,14 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
       }
       break;
 
+    case RUN_ID:
+      if (value == null) {
+        unsetRunId();
+      } else {
+        setRunId((java.lang.String)value);
+      }
+      break;
+
     }
   }
 
@@ -538,6 +591,9 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     case RELEASE:
       return getRelease();
 
+    case RUN_ID:
+      return getRunId();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -566,6 +622,8 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
       return isSetAccept();
     case RELEASE:
       return isSetRelease();
+    case RUN_ID:
+      return isSetRunId();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -655,6 +713,15 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
         return false;
     }
 
+    boolean this_present_runId = true && this.isSetRunId();
+    boolean that_present_runId = true && that.isSetRunId();
+    if (this_present_runId || that_present_runId) {
+      if (!(this_present_runId && that_present_runId))
+        return false;
+      if (!this.runId.equals(that.runId))
+        return false;
+    }
+
     return true;
   }
 
@@ -693,6 +760,10 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     hashCode = hashCode * 8191 + ((isSetRelease()) ? 131071 : 524287);
     if (isSetRelease())
       hashCode = hashCode * 8191 + release.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetRunId()) ? 131071 : 524287);
+    if (isSetRunId())
+      hashCode = hashCode * 8191 + runId.hashCode();
 
     return hashCode;
   }
@@ -781,6 +852,16 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     }
     if (isSetRelease()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.release, other.release);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetRunId(), other.isSetRunId());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetRunId()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.runId, other.runId);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -876,6 +957,16 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
       sb.append(this.release);
     }
     first = false;
+    if (isSetRunId()) {
+      if (!first) sb.append(", ");
+      sb.append("runId:");
+      if (this.runId == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.runId);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -1005,6 +1096,14 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 40: // RUN_ID
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.runId = iprot.readString();
+                struct.setRunIdIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -1068,6 +1167,13 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
         oprot.writeString(struct.release);
         oprot.writeFieldEnd();
       }
+      if (struct.runId != null) {
+        if (struct.isSetRunId()) {
+          oprot.writeFieldBegin(RUN_ID_FIELD_DESC);
+          oprot.writeString(struct.runId);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1099,12 +1205,18 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
       if (struct.isSetAccept()) {
         optionals.set(1);
       }
-      oprot.writeBitSet(optionals, 2);
+      if (struct.isSetRunId()) {
+        optionals.set(2);
+      }
+      oprot.writeBitSet(optionals, 3);
       if (struct.isSetContentType()) {
         oprot.writeString(struct.contentType);
       }
       if (struct.isSetAccept()) {
         oprot.writeString(struct.accept);
+      }
+      if (struct.isSetRunId()) {
+        oprot.writeString(struct.runId);
       }
     }
 
@@ -1125,7 +1237,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
         struct.setBodyIsSet(true);
         struct.release = iprot.readString();
         struct.setReleaseIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(2);
+        java.util.BitSet incoming = iprot.readBitSet(3);
         if (incoming.get(0)) {
           struct.contentType = iprot.readString();
           struct.setContentTypeIsSet(true);
@@ -1133,6 +1245,10 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
         if (incoming.get(1)) {
           struct.accept = iprot.readString();
           struct.setAcceptIsSet(true);
+        }
+        if (incoming.get(2)) {
+          struct.runId = iprot.readString();
+          struct.setRunIdIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -21,6 +21,8 @@ import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.web.NoteRequests;
@@ -44,6 +46,7 @@ public final class RestGateway implements ClusterRest {
 
   private final RestAnswers answers;
   private final Supplier<UserRequests> requests;
+  private final Supplier<RunCoordinator> runs;
   private final Function<String, Optional<String>> ids;
   private final NoteRights rights;
   private final Runnable handled;
@@ -52,11 +55,13 @@ public final class RestGateway implements ClusterRest {
   private final ClientSessions sessions;
   private final BooleanSupplier ready;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
+  private final ThreadLocal<String> awaitedRun = new ThreadLocal<>();
   private volatile Dispatcher dispatcher;
 
   /**
    * @param sessions answers {@code /api/session}
    * @param requests waits until this server has joined the cluster
+   * @param runs also waits until this server has joined
    * @param ids finds the id of a note by its path; also waits until this server has joined
    * @param handled called when the calling thread has handled a call; must not block
    * @param saves empty until this server has joined
@@ -67,6 +72,7 @@ public final class RestGateway implements ClusterRest {
       RestAnswers answers,
       ClientSessions sessions,
       Supplier<UserRequests> requests,
+      Supplier<RunCoordinator> runs,
       Function<String, Optional<String>> ids,
       NoteRights rights,
       Runnable handled,
@@ -82,11 +88,17 @@ public final class RestGateway implements ClusterRest {
     this.saves = saves;
     this.answers = answers;
     this.requests = requests;
+    this.runs = runs;
   }
 
   /** The user for whom the calling thread handles a forwarded call; null when it handles none. */
   public Caller caller() {
     return caller.get();
+  }
+
+  /** The id for the run of a note that the forwarded call of this thread starts and waits for. */
+  public Optional<String> awaitedRun() {
+    return Optional.ofNullable(awaitedRun.get());
   }
 
   /** The user's roles in this server's Shiro configuration; empty while the REST service starts. */
@@ -227,7 +239,9 @@ public final class RestGateway implements ClusterRest {
   private static Answer answer(int status, String name, String message) {
     JsonObject body = new JsonObject();
     body.addProperty("status", name);
-    body.addProperty("message", message);
+    if (message != null) {
+      body.addProperty("message", message);
+    }
     return new Answer(status, body.toString());
   }
 
@@ -243,10 +257,29 @@ public final class RestGateway implements ClusterRest {
       return null;
     }
     try {
-      return requests.get().forward(wire(noteId.get(), call)).map(RestGateway::answer).orElse(null);
+      RestCall sent = wire(noteId.get(), call);
+      return NoteRequests.awaitsRun(call.method(), call.path())
+          ? runToEnd(sent.setRunId(RunCoordinator.newId()))
+          : toOwner(sent);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("REST call failed method={} path={}", call.method(), call.path(), e);
       return unavailable(e);
+    }
+  }
+
+  private Answer toOwner(RestCall call) throws IOException {
+    return requests.get().forward(call).map(RestGateway::answer).orElse(null);
+  }
+
+  /** If the owner is lost during the run, answers as its Zeppelin would have at the end. */
+  private Answer runToEnd(RestCall call) throws IOException {
+    try {
+      return toOwner(call);
+    } catch (IOException lost) {
+      Run run = runs.get().awaitEnd(call.getNoteId(), call.getRunId()).orElseThrow(() -> lost);
+      return run.lacksParagraph()
+          ? answer(500, "INTERNAL_SERVER_ERROR", run.error())
+          : answer(200, "OK", null);
     }
   }
 
@@ -284,6 +317,7 @@ public final class RestGateway implements ClusterRest {
       throw new IllegalStateException("Zeppelin's REST service is still starting");
     }
     caller.set(new Caller(call.getUser(), roles.apply(call.getUser())));
+    awaitedRun.set(call.getRunId());
     try {
       Answer answer =
           present.dispatch(
@@ -302,6 +336,7 @@ public final class RestGateway implements ClusterRest {
       throw new UncheckedIOException(e);
     } finally {
       caller.remove();
+      awaitedRun.remove();
     }
   }
 }

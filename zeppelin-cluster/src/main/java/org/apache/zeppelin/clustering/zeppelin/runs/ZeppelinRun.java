@@ -233,7 +233,7 @@ final class ZeppelinRun implements LocalRun {
   public Step execute(String paragraphId, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
-      return new Step(Step.Kind.REFUSED, "The note has no paragraph " + paragraphId + " any more");
+      return new Step(Step.Kind.REFUSED, Run.NO_PARAGRAPH + paragraphId + " any more");
     }
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;

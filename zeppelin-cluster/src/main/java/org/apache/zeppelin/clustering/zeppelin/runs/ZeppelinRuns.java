@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
@@ -63,7 +62,6 @@ public final class ZeppelinRuns implements LocalRuns {
   private static final Gson GSON = new GsonBuilder().serializeNulls().create();
   private static final DateTimeFormatter START_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
-  private static final long END_CHECK_MILLIS = 100;
 
   /** The parts of this server that runs need. They are created after this class. */
   public interface Member {
@@ -81,6 +79,9 @@ public final class ZeppelinRuns implements LocalRuns {
     boolean isStopping();
 
     List<Schedule> schedules();
+
+    /** The id under which another server waits for the run that the calling thread starts. */
+    Optional<String> awaitedRun();
   }
 
   private final ClusterServices services;
@@ -140,7 +141,8 @@ public final class ZeppelinRuns implements LocalRuns {
       boolean isolated,
       Map<String, Object> parameters)
       throws IOException {
-    Run run = coordinator.newRun(note.getId(), Run.Trigger.REST, user.getUser()).build();
+    String id = member.awaitedRun().orElseGet(RunCoordinator::newId);
+    Run run = coordinator.newRun(id, note.getId(), Run.Trigger.REST, user.getUser()).build();
     ZeppelinRun execution = wholeNote(note, run, user, isolated, parameters);
     if (!blocking) {
       coordinator.runInBackground(run, execution);
@@ -148,29 +150,12 @@ public final class ZeppelinRuns implements LocalRuns {
     }
     Optional<Run> ended = coordinator.run(run, execution);
     if (ended.isEmpty()) {
-      awaitEnd(run);
-    } else if (lacksParagraph(note, ended.get())) {
-      throw new IOException(ended.get().error());
+      // Otherwise a drain could not release the note.
+      member.openNotes().endUseByRequest();
+      ended = coordinator.awaitEnd(run.noteId(), run.id());
     }
-  }
-
-  private static boolean lacksParagraph(Note note, Run run) {
-    return !run.failedParagraph().isEmpty() && note.getParagraph(run.failedParagraph()) == null;
-  }
-
-  private void awaitEnd(Run run) throws IOException {
-    // Otherwise a drain could not release the note.
-    member.openNotes().endUseByRequest();
-    try {
-      while (coordinator
-          .find(run.noteId(), run.id())
-          .filter(present -> present.outcome() == Run.Outcome.RUNNING)
-          .isPresent()) {
-        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("This server is stopping. Another server continues the run", e);
+    if (ended.filter(Run::lacksParagraph).isPresent()) {
+      throw new IOException(ended.get().error());
     }
   }
 
@@ -195,7 +180,7 @@ public final class ZeppelinRuns implements LocalRuns {
           sent == null
               ? coordinator.run(run, wholeNote(note, run, user, false, Map.of()))
               : runPage(note, run, user, sent);
-      if (ended.isPresent() && lacksParagraph(note, ended.get())) {
+      if (ended.filter(Run::lacksParagraph).isPresent()) {
         throw new IOException(ended.get().error());
       }
       return sent == null || ended.filter(end -> end.position() < end.count()).isEmpty();
