@@ -392,14 +392,21 @@ public class ContinuedRunsIT {
     }
     permit(revoked, "ann");
     permit(called, "ann");
+    Stopped whole = new Stopped(false);
+    Stopped button = new Stopped(true);
     List<JsonObject> processes = ann.processes(1);
 
-    cluster.script("kill", "3");
+    // Not by the script, which returns when other servers may already have taken over.
+    ProcessHandle server = ProcessHandle.of(cluster.pid(3)).orElseThrow();
+    server.destroyForcibly();
     for (JsonObject process : processes) {
       if (process.toString().matches(".*-isolated-(" + lost.id + "|" + restarted.id + ").*")) {
         ProcessHandle.of(process.get("pid").getAsLong()).orElseThrow().destroyForcibly();
       }
     }
+    server.onExit().get();
+    whole.stop();
+    button.stop();
     ways.awaitContinued();
     ways.pass("2");
     ways.blocking.awaitParagraph("4");
@@ -410,6 +417,9 @@ public class ContinuedRunsIT {
     lost.assertEnds("other position=1 outcome=FAILED");
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));
+
+    whole.assertCancelled();
+    button.assertCancelled();
 
     for (Counted note : List.of(revoked, called)) {
       note.pass("2");
@@ -431,6 +441,44 @@ public class ContinuedRunsIT {
     configured.pass("4");
     configured.assertEnds("other position=7 outcome=SUCCEEDED");
     assertTrue(configured.result(1, 6), configured.result(1, 6).contains("red"));
+    whole.assertNothingMoreRan();
+    button.assertNothingMoreRan();
+  }
+
+  /** A run on server 3, whose first paragraph waits until Zeppelin's own stop cancels it. */
+  private static final class Stopped {
+    private final Counted note;
+    private final String path;
+    private final Path began;
+    private final Path end;
+
+    Stopped(boolean byParagraph) throws Exception {
+      Path dir = FOLDER.newFolder().toPath();
+      began = dir.resolve("began");
+      end = dir.resolve("end");
+      String append = "append " + began + " line\n";
+      note = new Counted(3, "", "%sample " + append + "wait " + end + "\n" + append);
+      List<String> ids = ann.paragraphIds(3, note.id);
+      path = "/notebook/job/" + note.id + (byParagraph ? "/" + ids.get(ids.size() - 6) : "");
+      ann.post(1, "/notebook/job/" + note.id, null);
+      cluster.await("the first paragraph", () -> Files.exists(began), Boolean::booleanValue);
+    }
+
+    void stop() throws Exception {
+      // A request that the killed server may have received fails, and says so.
+      cluster.await("the stop", () -> ann.call(1, "DELETE", path, null), r -> r.statusCode() == 200);
+    }
+
+    /** Also lets the paragraph go on, if its process still has it. */
+    void assertCancelled() throws Exception {
+      note.assertEnds("other position=0 outcome=CANCELLED");
+      Files.writeString(end, "");
+    }
+
+    void assertNothingMoreRan() throws Exception {
+      assertEquals(List.of("line"), Files.readAllLines(began));
+      assertEquals(List.of(), note.ran());
+    }
   }
 
   private static void permit(Counted note, String... users) throws Exception {

@@ -55,6 +55,13 @@ public interface ClusterRuns {
    */
   boolean runCalled(String noteId, String caller) throws IOException;
 
+  /**
+   * Called before Zeppelin aborts a paragraph.
+   *
+   * @return true if the module has cancelled the run of the whole note instead
+   */
+  boolean aborts(Paragraph paragraph);
+
   /** Called when the calling thread starts to run the paragraph. */
   void begins(Paragraph paragraph);
 

@@ -46,6 +46,11 @@ final class NoteHooks {
             .returning("org.apache.zeppelin.interpreter.InterpreterResult")
             .advice("NotebookHooks$Run"));
     hooks.add(
+        Hook.forPurpose("stop a run of a whole note that has no paragraph on this server yet")
+            .in("notebook.Paragraph")
+            .method("jobAbort", new String[0])
+            .advice("NotebookHooks$Abort"));
+    hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (REST)")
             .in("notebook.Note")
             .method("runAll", SUBJECT, "boolean", "boolean", "java.util.Map")

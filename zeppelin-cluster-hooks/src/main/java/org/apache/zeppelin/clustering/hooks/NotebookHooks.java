@@ -112,6 +112,17 @@ final class NotebookHooks {
     }
   }
 
+  static final class Abort {
+    private Abort() {}
+
+    /** The skipped method returns false, so Zeppelin does not mark the paragraph as aborted. */
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.This Paragraph paragraph) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.runs().aborts(paragraph);
+    }
+  }
+
   static final class RunAll {
     private RunAll() {}
 

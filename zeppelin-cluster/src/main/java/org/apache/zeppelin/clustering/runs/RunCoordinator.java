@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -78,6 +79,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** The notes whose driver is about to end. */
   private final Set<String> ending = ConcurrentHashMap.newKeySet();
 
+  /** The drivers that wait for a background thread, by note. */
+  private final Map<String, Runnable> waiting = new ConcurrentHashMap<>();
+
   private final Set<String> claiming = ConcurrentHashMap.newKeySet();
   private final ExecutorService executor = DaemonThreads.cached("cluster-runs");
   private final ExecutorService background =
@@ -116,7 +120,8 @@ public final class RunCoordinator implements Runs, AutoCloseable {
                   long index, String key, Optional<Entry> before, Optional<Entry> after) {
                 if (key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty()) {
                   check(key.substring(Keys.NOTE_PREFIX.length()), 0);
-                } else if (key.startsWith(RunEntries.STATE) && before.isEmpty()) {
+                } else if (key.startsWith(RunEntries.STATE)
+                    && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
                   check(key.substring(RunEntries.STATE.length()), 0);
                 }
               }
@@ -165,7 +170,15 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Run not begun, its driver tries again {}", run, e);
     }
-    soon(background, () -> drive(run, execution, driver, false));
+    Runnable work = () -> drive(run, execution, driver, false);
+    waiting.put(run.noteId(), work);
+    soon(background, () -> unlessBegun(run.noteId(), work));
+  }
+
+  private void unlessBegun(String noteId, Runnable work) {
+    if (waiting.remove(noteId, work)) {
+      work.run();
+    }
   }
 
   private RunDriver begin(Run run, LocalRun execution) throws IOException {
@@ -288,6 +301,10 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    * @param checks how many periodic checks have found the run as it is
    */
   private void check(String noteId, int checks) {
+    Runnable work = waiting.get(noteId);
+    if (work != null && entries.present(noteId).filter(RunEntries::cancelled).isPresent()) {
+      soon(executor, () -> unlessBegun(noteId, work));
+    }
     Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
     if (entry.isEmpty() || !local.listed(noteId)) {
       return;
@@ -429,6 +446,17 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         .isPresent();
   }
 
+  /** True if the run of the note has this paragraph before it, or has not seen its end yet. */
+  public boolean hasAhead(String noteId, String paragraphId) {
+    Optional<RunState> state = entries.present(noteId).map(RunEntries::state);
+    return state.isPresent()
+        && !state.get().hasEnded()
+        && entries
+            .plan(noteId)
+            .map(plan -> plan.paragraphs().lastIndexOf(paragraphId) >= state.get().run.position())
+            .orElse(true);
+  }
+
   /** The processes to which the present runs of all servers have sent a paragraph. */
   public Set<ProcessRef> usedProcesses() {
     return metadata.local().list(RunEntries.STATE).stream()
@@ -537,13 +565,22 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   @Override
   public boolean cancel(String noteId, String runId) throws IOException {
+    return cancel(noteId, runId::equals);
+  }
+
+  /** Like {@link #cancel}, for whichever run the note has. */
+  public void cancelPresent(String noteId) throws IOException {
+    cancel(noteId, runId -> true);
+  }
+
+  private boolean cancel(String noteId, Predicate<String> meant) throws IOException {
     try {
       return metadata
           .update(
               Blocking.await(metadata.get(RunEntries.STATE + noteId)),
               present ->
                   present
-                      .filter(entry -> RunEntries.state(entry).run.id().equals(runId))
+                      .filter(entry -> meant.test(RunEntries.state(entry).run.id()))
                       .map(
                           entry ->
                               RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))

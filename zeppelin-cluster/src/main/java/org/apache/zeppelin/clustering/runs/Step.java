@@ -30,6 +30,11 @@ public final class Step {
     this.error = error;
   }
 
+  /** The step of a paragraph that was aborted while it ran. Its error is then no failure. */
+  public Step afterAbort() {
+    return kind == Kind.ERROR ? new Step(Kind.ABORTED, error) : this;
+  }
+
   Kind kind() {
     return kind;
   }

@@ -93,6 +93,11 @@ public final class NoteRequests {
     return method.equals("POST") && isJob(path) && change(method, path) == Change.RESULTS;
   }
 
+  /** Returns whether the call stops all paragraphs of a note. */
+  public static boolean stopsRun(String method, String path) {
+    return method.equals("DELETE") && isJob(path);
+  }
+
   private static boolean isJob(String path) {
     String[] parts = parts(path);
     return parts.length == 3 && parts[0].equals(NOTEBOOK) && parts[1].equals("job");

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,15 @@ final class ParagraphRuns implements ClusterRuns {
   public boolean runCalled(String noteId, String caller) throws IOException {
     Optional<String> user = member.get().interpreters().events().runner();
     return member.get().noteRuns().runCalled(noteId, caller, user);
+  }
+
+  @Override
+  public boolean aborts(Paragraph aborted) {
+    try {
+      return member.get().noteRuns().cancelsInstead(aborted);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -235,6 +236,39 @@ public class RunCoordinatorTest {
 
     assertEquals(Run.Outcome.CANCELLED, run(paragraphs).get().outcome());
     assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aCancelledRunDoesNotWaitForAThread() throws Exception {
+    RunCoordinator owner = servers.get(0);
+    CompletableFuture<Step> busy = new CompletableFuture<>();
+    int threads = 50;
+    for (int i = 0; i < threads; i++) {
+      owner.runInBackground(
+          owner.newRun(note + i, Run.Trigger.REST, "ann").build(),
+          new Paragraphs(1) {
+            @Override
+            public Step execute(String id, RunControl control) {
+              return busy.join();
+            }
+          });
+    }
+    try {
+      owner.runInBackground(owner.newRun(note, Run.Trigger.REST, "ann").build(), new Paragraphs(1));
+      servers.get(1).cancelPresent(note);
+
+      TestNodes.await(
+          "the end of the run",
+          () -> {
+            owner.checkAll();
+            return !owner.history(note).isEmpty();
+          });
+    } finally {
+      busy.complete(Step.DONE);
+    }
+    assertEquals(Run.Outcome.CANCELLED, owner.history(note).get(0).outcome());
+    assertEquals(List.of(), sent);
+    TestNodes.await("the end of all runs", () -> ended.size() > threads);
   }
 
   @Test

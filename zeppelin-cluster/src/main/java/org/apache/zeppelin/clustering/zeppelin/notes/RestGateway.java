@@ -200,6 +200,10 @@ public final class RestGateway implements ClusterRest {
     }
     try {
       present.get().begin(noteId.get(), NoteRequests.change(call.method(), call.path()));
+      if (NoteRequests.stopsRun(call.method(), call.path())) {
+        // Zeppelin aborts only paragraphs, and would miss a run between two of them.
+        runs.get().cancelPresent(noteId.get());
+      }
       return null;
     } catch (IOException e) {
       return unavailable(e);

@@ -354,7 +354,12 @@ final class ZeppelinRun implements LocalRun {
     }
     Execution execution = new Execution(executed, control, false);
     execution.recovers = true;
-    return execution.await(() -> runs.recovery().continueRun(note.getId(), executed));
+    execution.sentBefore = true;
+    return execution.await(
+        () -> {
+          runs.recovery().continueRun(note.getId(), executed);
+          execution.found = true;
+        });
   }
 
   private Step step(Paragraph paragraph) {
@@ -438,6 +443,14 @@ final class ZeppelinRun implements LocalRun {
     private boolean recovers;
     private boolean returned;
 
+    /** True if a former owner has sent the paragraph. */
+    private boolean sentBefore;
+
+    /** True when an abort of that paragraph reaches its process. */
+    private volatile boolean found;
+
+    private volatile boolean interrupted;
+
     private Execution(Paragraph paragraph, RunControl control, boolean first) {
       this.paragraph = paragraph;
       this.control = control;
@@ -447,6 +460,21 @@ final class ZeppelinRun implements LocalRun {
     @SuppressWarnings("ReferenceEquality") // A reloaded note has equal paragraphs.
     boolean isOf(Paragraph other) {
       return paragraph == other;
+    }
+
+    /** True while this server looks for the process to which the paragraph was sent. */
+    boolean looksFor(Paragraph other) {
+      return isOf(other) && sentBefore && !found;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A reloaded note is equal.
+    boolean isIn(Note other) {
+      return note == other;
+    }
+
+    /** Zeppelin marks an abort after its call, and by then the process may report an error. */
+    void aborts() {
+      interrupted = true;
     }
 
     /** See {@link RunControl#sends}. */
@@ -497,13 +525,13 @@ final class ZeppelinRun implements LocalRun {
       runs.executions().remove(note.getId(), this);
       // Zeppelin holds this lock from the last status until it has saved the result.
       synchronized (paragraph) {
-        return step(paragraph);
+        return interrupted ? step(paragraph).afterAbort() : step(paragraph);
       }
     }
 
     private void cancel() {
       try {
-        if (QueuedRun.is(paragraph)) {
+        if (!sentBefore && QueuedRun.is(paragraph)) {
           QueuedRun.cancel(paragraph);
         } else {
           paragraph.abort();

@@ -46,6 +46,7 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -407,6 +408,33 @@ public final class ZeppelinRuns implements LocalRuns {
   /** Called when the calling thread has the result of a paragraph. */
   public void returned(Paragraph paragraph) {
     executionOf(paragraph).ifPresent(ZeppelinRun.Execution::returned);
+  }
+
+  /**
+   * Cancels the run if it has this paragraph before it, but executes none on this server yet.
+   * Zeppelin's abort would then reach neither the run nor the process.
+   *
+   * @return false if Zeppelin must abort the paragraph
+   */
+  public boolean cancelsInstead(Paragraph paragraph) throws IOException {
+    Note note = paragraph.getNote();
+    if (note == null || note.isRemoved()) {
+      return false;
+    }
+    String noteId = note.getId();
+    executionOf(paragraph).ifPresent(ZeppelinRun.Execution::aborts);
+    ZeppelinRun.Execution execution = executions.get(noteId);
+    Job.Status status = paragraph.getStatus();
+    // A paragraph that was read as running has no interpreter.
+    boolean scheduled =
+        status.isPending() || (status.isRunning() && paragraph.getInterpreter() != null);
+    boolean missed =
+        execution == null || !execution.isIn(note) ? !scheduled : execution.looksFor(paragraph);
+    if (missed && owns(noteId) && coordinator.hasAhead(noteId, paragraph.getId())) {
+      coordinator.cancelPresent(noteId);
+      return true;
+    }
+    return false;
   }
 
   private Optional<ZeppelinRun.Execution> executionOf(Paragraph paragraph) {
