@@ -392,6 +392,7 @@ public class ContinuedRunsIT {
     }
     permit(revoked, "ann");
     permit(called, "ann");
+    Queued queued = new Queued();
     Stopped whole = new Stopped(false);
     Stopped button = new Stopped(true);
     List<JsonObject> processes = ann.processes(1);
@@ -414,6 +415,7 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
+    queued.assertReported();
     lost.assertEnds("other position=1 outcome=FAILED");
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));
@@ -443,6 +445,56 @@ public class ContinuedRunsIT {
     assertTrue(configured.result(1, 6), configured.result(1, 6).contains("red"));
     whole.assertNothingMoreRan();
     button.assertNothingMoreRan();
+  }
+
+  /** Single paragraphs on server 3, in a process of their user: one runs, and two notes wait. */
+  private static final class Queued {
+    private final Path end = FOLDER.newFolder().toPath().resolve("end");
+    private final String note;
+    private final String running;
+    private final List<List<String>> waiting = new ArrayList<>();
+
+    Queued() throws Exception {
+      JsonObject setting = ann.setting(3, "sample").deepCopy();
+      setting.remove("id");
+      setting.addProperty("name", "single");
+      setting.getAsJsonObject("option").addProperty("perNote", "shared");
+      setting.getAsJsonObject("option").addProperty("perUser", "isolated");
+      ZeppelinClient.setProperty(setting, "sample.concurrency", "1");
+      ann.post(3, "/interpreter/setting", setting);
+      note = ann.note(3, "running");
+      running = ann.paragraph(3, note, "%single wait " + end + "\necho done");
+      ann.start(3, note, running);
+      cluster.await(
+          "the status", () -> ann.paragraphOf(3, note, running), p -> has(p, "status", "RUNNING"));
+      for (String id : List.of(note, ann.note(3, "only-waiting"))) {
+        String paragraph = ann.paragraph(3, id, "%single echo late");
+        ann.start(3, id, paragraph);
+        // Saves the note now, not a second later.
+        ann.paragraph(3, id, "");
+        waiting.add(List.of(id, paragraph));
+      }
+    }
+
+    void assertReported() throws Exception {
+      for (List<String> ids : waiting) {
+        String line = "Waiting paragraph not run paragraph=" + ids.get(1);
+        cluster.await(
+            "the report in a note that nobody has opened",
+            () -> cluster.log(1) + cluster.log(2),
+            log -> log.contains(line));
+        JsonObject shown = ann.paragraphOf(1, ids.get(0), ids.get(1));
+        assertTrue(shown.toString(), has(shown, "status", "ABORT"));
+        assertTrue(shown.toString(), shown.toString().contains("paragraph waited was lost"));
+      }
+      Files.writeString(end, "");
+      JsonObject ended =
+          cluster.await(
+              "the end of the running paragraph",
+              () -> ann.paragraphOf(1, note, running),
+              p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      assertTrue(ended.toString(), has(ended, "status", "FINISHED"));
+    }
   }
 
   /** A run on server 3, whose first paragraph waits until Zeppelin's own stop cancels it. */

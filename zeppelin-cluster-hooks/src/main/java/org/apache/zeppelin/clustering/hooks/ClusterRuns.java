@@ -147,6 +147,13 @@ public interface ClusterRuns {
    */
   boolean noteRemoved(InterpreterSettingManager interpreters, Note note, AuthenticationInfo user);
 
+  /**
+   * Called before Zeppelin resets the paragraphs of a note that it has parsed.
+   *
+   * @return what to do afterwards; null for nothing
+   */
+  Runnable reads(Note note);
+
   /** True while the calling thread reads a note in order to continue its running paragraphs. */
   boolean keepsRunning();
 

@@ -40,6 +40,11 @@ final class NoteHooks {
             .method("getBindedInterpreter", new String[0])
             .advice("NotebookHooks$Group"));
     hooks.add(
+        Hook.forPurpose("know what ran and waited in a note whose owner was lost")
+            .in("notebook.Note")
+            .method("postProcessParagraphs", new String[0])
+            .advice("NotebookHooks$Read"));
+    hooks.add(
         Hook.forPurpose("know which paragraph a thread runs")
             .in("notebook.Paragraph")
             .method("jobRun", new String[0])

@@ -93,6 +93,24 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin resets the status of waiting paragraphs, and the user of all paragraphs. */
+  static final class Read {
+    private Read() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter(@Advice.This Note note) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().reads(note);
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter Runnable after) {
+      if (after != null) {
+        after.run();
+      }
+    }
+  }
+
   static final class Run {
     private Run() {}
 

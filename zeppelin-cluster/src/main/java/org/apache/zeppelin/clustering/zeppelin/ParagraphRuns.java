@@ -282,6 +282,11 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public Runnable reads(Note note) {
+    return kept.inThisThread() ? Recovery.remember(note) : null;
+  }
+
+  @Override
   public boolean keepsRunning() {
     return kept.inThisThread();
   }

@@ -7,7 +7,9 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.Note;
@@ -42,7 +44,14 @@ public final class NoteState {
   /** Two results are equal only if the note has the same content. */
   public static Object of(Note note) {
     try {
-      return GSON.toJsonTree(note);
+      // No run saves this status, and the next owner must report the paragraphs that have it.
+      List<String> waiting = new ArrayList<>();
+      for (int i = 0; i < note.getParagraphCount(); i++) {
+        if (note.getParagraph(i).getStatus() == Job.Status.PENDING) {
+          waiting.add(note.getParagraph(i).getId());
+        }
+      }
+      return List.of(GSON.toJsonTree(note), waiting);
     } catch (RuntimeException e) {
       // Another thread has changed a map of the note. This state is equal to no other.
       return new Object();

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
@@ -33,7 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Continues the runs of a note whose former owner was lost. It uses Zeppelin's own recovery: an
  * interpreter process keeps the result of a run until it is requested. If the process is lost too,
- * the paragraph ends with an error that states the reason.
+ * the paragraph ends with an error that states the reason. So does a paragraph that has waited in
+ * the former owner's queue.
  */
 @TouchesZeppelin("go on with what ran in a note whose owner was lost")
 public final class Recovery {
@@ -43,6 +46,10 @@ public final class Recovery {
   private static final String LOST = "The run was lost";
   private static final String SERVER_LOST = "The server that ran this paragraph was lost";
   private static final String BROKEN = "The connection to the interpreter process broke";
+
+  private static final String WAITED =
+      "The server on which this paragraph waited was lost. The paragraph has not run, unless it was"
+          + " just being started. Check its effects, then run it again.";
 
   /** Answer of a process that does not have the run, or no longer has it. */
   public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
@@ -87,6 +94,38 @@ public final class Recovery {
     this.runs = runs;
   }
 
+  /** The result of a paragraph that was stored as PENDING, until its note is recovered. */
+  private static final class Waited extends InterpreterResult {
+    Waited() {
+      super(Code.ERROR);
+    }
+  }
+
+  /**
+   * Call this before Zeppelin resets the paragraphs of a note that is read for a recovery.
+   *
+   * @return restores what the recovery needs
+   */
+  public static Runnable remember(Note note) {
+    List<Runnable> steps = new ArrayList<>();
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      Paragraph paragraph = note.getParagraph(i);
+      String user = paragraph.getUser();
+      if (paragraph.getStatus() == Job.Status.PENDING) {
+        steps.add(() -> paragraph.setResult(new Waited()));
+      } else if (paragraph.getStatus() == Job.Status.RUNNING && user != null) {
+        // The user selects the process and the session.
+        steps.add(() -> paragraph.setAuthenticationInfo(new AuthenticationInfo(user)));
+      }
+    }
+    return () -> steps.forEach(Runnable::run);
+  }
+
+  /** True if the paragraph of a note that was read for a recovery needs one. */
+  static boolean isUnfinished(Paragraph paragraph) {
+    return paragraph.getStatus() == Job.Status.RUNNING || paragraph.getReturn() instanceof Waited;
+  }
+
   /**
    * Continues all runs of a note that this server has claimed, and restores its angular variables.
    *
@@ -104,6 +143,8 @@ public final class Recovery {
                 && !runs.recovers(noteId, paragraph.getId())) {
               running = true;
               recover(noteId, paragraph);
+            } else if (paragraph.getReturn() instanceof Waited) {
+              waited(noteId, paragraph);
             }
           }
           if (!running && !runs.isRunning(noteId) && note.isIsolatedMode()) {
@@ -123,8 +164,16 @@ public final class Recovery {
     return runs.drives(noteId);
   }
 
-  private void recover(String noteId, Paragraph paragraph) {
+  private void waited(String noteId, Paragraph paragraph) {
+    if (runs.hasAhead(noteId, paragraph.getId())) {
+      paragraph.setResult(null);
+    } else {
+      LOGGER.warn("Waiting paragraph not run paragraph={} note={}", paragraph.getId(), noteId);
+      end(paragraph, WAITED, Job.Status.ABORT);
+    }
+  }
 
+  private void recover(String noteId, Paragraph paragraph) {
     Optional<String> user = Optional.ofNullable(paragraph.getUser());
     user.ifPresent(
         name ->
@@ -182,13 +231,17 @@ public final class Recovery {
 
   /** Saves and shows an error as the result of a paragraph that does not run. */
   public void fail(Paragraph paragraph, String text) {
+    end(paragraph, text, Job.Status.ERROR);
+  }
+
+  private void end(Paragraph paragraph, String text, Job.Status status) {
     listener.get().ifPresent(paragraph::setListener);
     paragraph.setReturn(new InterpreterResult(InterpreterResult.Code.ERROR, text), null);
     // Without an end of the last run, the next one would not count as waiting.
     paragraph.setDateFinished(new Date());
     // Zeppelin saves and shows only a change of the status.
     paragraph.setStatusWithoutNotification(Job.Status.READY);
-    paragraph.setStatus(Job.Status.ERROR);
+    paragraph.setStatus(status);
   }
 
   /** True if an error says that a paragraph was lost with its server or process. */

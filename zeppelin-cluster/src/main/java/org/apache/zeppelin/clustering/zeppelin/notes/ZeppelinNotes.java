@@ -15,7 +15,6 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,7 +161,7 @@ public final class ZeppelinNotes implements LocalNotes {
     }
     Note stored = kept.read(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
     for (int i = 0; i < stored.getParagraphCount(); i++) {
-      if (stored.getParagraph(i).getStatus() == Job.Status.RUNNING) {
+      if (Recovery.isUnfinished(stored.getParagraph(i))) {
         return true;
       }
     }

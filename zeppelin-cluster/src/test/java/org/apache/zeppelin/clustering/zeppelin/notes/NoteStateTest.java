@@ -28,6 +28,7 @@ public class NoteStateTest {
             () -> paragraph.getConfig().put("colWidth", 6),
             () -> paragraph.settings.getParams().put("a", "b"),
             () -> paragraph.setResult(new InterpreterResult(InterpreterResult.Code.SUCCESS, "a")),
+            () -> paragraph.setStatusWithoutNotification(Job.Status.PENDING),
             () -> paragraph.setDateFinished(new Date(1)),
             () -> paragraph.setDateFinished(new Date(2)),
             () -> note.getConfig().put("cron", "0 0 0 * * ?"),
