@@ -22,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -352,6 +353,7 @@ public class ContinuedRunsIT {
   @Test
   public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
     Ways ways = new Ways(2, 3);
+    ShortRuns brief = new ShortRuns(2);
 
     cluster.script("pause", "2");
     try {
@@ -367,6 +369,58 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
+    brief.assertComplete();
+  }
+
+  /**
+   * Runs of paragraphs that end at once, so that a fault hits the moments around a send. Their
+   * process also has the results of an earlier run. The last paragraph waits for the test.
+   */
+  private static final class ShortRuns {
+    private static final int NOTES = 4;
+    private static final int PARAGRAPHS = 8;
+
+    private final Path dir = FOLDER.newFolder().toPath();
+    private final Path end = dir.resolve("end");
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> numbers = new ArrayList<>();
+
+    ShortRuns(int owner) throws Exception {
+      IntStream.range(0, PARAGRAPHS).forEach(number -> numbers.add(String.valueOf(number)));
+      Files.writeString(end, "");
+      for (int i = 0; i < NOTES; i++) {
+        String note = ann.note(owner, dir.getFileName() + "-" + i);
+        for (String number : numbers) {
+          ann.paragraph(owner, note, "%sample append " + dir.resolve(note) + " " + number);
+        }
+        ann.paragraph(owner, note, "%sample wait " + end);
+        ann.post(owner, "/notebook/job/" + note, null);
+        notes.add(note);
+      }
+      assertComplete();
+      Files.delete(end);
+      for (String note : notes) {
+        Files.delete(dir.resolve(note));
+        // The end of the last run is committed before Zeppelin accepts the next one.
+        cluster.await(
+            "the start",
+            () -> ann.call(owner, "POST", "/notebook/job/" + note, null).statusCode(),
+            status -> status == 200);
+      }
+    }
+
+    void assertComplete() throws Exception {
+      Files.writeString(end, "");
+      for (String note : notes) {
+        JsonObject runs =
+            cluster.await(
+                "the end of the run of " + note,
+                () -> ann.get(1, "/cluster/runs/" + note).getAsJsonObject(),
+                found -> found.has("last") && found.getAsJsonArray("running").size() == 0);
+        assertTrue(runs.toString(), has(runs.getAsJsonObject("last"), "outcome", "succeeded"));
+        assertEquals(numbers, Files.readAllLines(dir.resolve(note)));
+      }
+    }
   }
 
   /** The last test, because the server stays down. */
@@ -396,6 +450,7 @@ public class ContinuedRunsIT {
     Stopped whole = new Stopped(false);
     Stopped button = new Stopped(true);
     List<JsonObject> processes = ann.processes(1);
+    ShortRuns brief = new ShortRuns(3);
 
     // Not by the script, which returns when other servers may already have taken over.
     ProcessHandle server = ProcessHandle.of(cluster.pid(3)).orElseThrow();
@@ -416,6 +471,10 @@ public class ContinuedRunsIT {
 
     ways.assertComplete();
     queued.assertReported();
+    brief.assertComplete();
+    assertEquals(
+        List.of("other position=1 outcome=RUNNING arrival=ARRIVED"),
+        ways.scheduled.logged("Last paragraph checked"));
     lost.assertEnds("other position=1 outcome=FAILED");
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));

@@ -6,6 +6,15 @@ import java.io.IOException;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
 public interface LocalRun {
+  /** Whether a process has received a paragraph. */
+  enum Arrival {
+    /** {@link #recover} gets the result of this execution. */
+    ARRIVED,
+    /** The paragraph has not arrived, and the process will refuse it. */
+    NEVER,
+    UNKNOWN
+  }
+
   /** The plan of a run that starts on this server. */
   RunPlan plan();
 
@@ -22,6 +31,13 @@ public interface LocalRun {
 
   /** Runs the paragraph. Returns at its end, or when {@link RunControl#left} is true. */
   Step execute(String paragraphId, RunControl control);
+
+  /**
+   * Asks the process about a paragraph that a former driver may have sent.
+   *
+   * @param mark as given to {@link RunControl#sends}; not empty
+   */
+  Arrival arrival(String paragraphId, String mark);
 
   /** Like {@link #execute}, but asks the process for the result that another server requested. */
   Step recover(String paragraphId, RunControl control);

@@ -13,9 +13,10 @@ public interface RunControl {
    * @param started see {@link ParagraphState}
    * @param first true if the process cannot have the result of an earlier execution
    * @param process null if the paragraph goes to no process
+   * @param mark for {@link LocalRun#arrival}; empty if the process cannot be asked
    * @throws IOException if the paragraph must not be sent, with a message for the user
    */
-  void sends(String started, boolean first, RunningProcess process) throws IOException;
+  void sends(String started, boolean first, RunningProcess process, String mark) throws IOException;
 
   /** Reports that the process is executing the paragraph that this server recovers. */
   void arrived();

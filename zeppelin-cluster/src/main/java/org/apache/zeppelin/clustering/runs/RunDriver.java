@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Every change of the run is a compare-and-set, and the position is committed before a paragraph
  * is sent. A later driver changes the entry first, so an earlier one can send no further paragraph.
- * No driver sends a paragraph that the entry names as sent.
+ * No driver sends a paragraph that the entry names as sent, unless its process has not received it
+ * and refuses it from the earlier driver.
  *
  * <p>One thread calls {@link #drive}. The thread of the paragraph calls {@link #sends} meanwhile.
  */
@@ -143,7 +145,8 @@ final class RunDriver implements RunControl {
   /** Completes what the former driver has begun. Returns true if the run goes on. */
   private boolean resume() {
     if (!state.sent.isEmpty()) {
-      if (!goesOnAfter(state.endOfSent(local.state(state.sent)).orElseGet(this::recover), true)) {
+      Optional<Step> end = state.endOfSent(local.state(state.sent)).or(this::recoverIfArrived);
+      if (end.isPresent() && !goesOnAfter(end.get(), true)) {
         return false;
       }
       // A recovery has changed the execution that the note names.
@@ -163,6 +166,19 @@ final class RunDriver implements RunControl {
       end(new Step(Step.Kind.REFUSED, error));
     }
     return ran.isEmpty();
+  }
+
+  /** Returns the end of the sent paragraph; empty if it must be sent again. */
+  private Optional<Step> recoverIfArrived() {
+    Arrival arrival = state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark);
+    LOGGER.info("Last paragraph checked {} arrival={}", state.run, arrival);
+    if (arrival == Arrival.NEVER) {
+      return Optional.empty();
+    }
+    if (arrival == Arrival.ARRIVED) {
+      arrived();
+    }
+    return Optional.of(recover());
   }
 
   private Step recover() {
@@ -299,7 +315,7 @@ final class RunDriver implements RunControl {
   }
 
   @Override
-  public synchronized void sends(String started, boolean first, RunningProcess process)
+  public synchronized void sends(String started, boolean first, RunningProcess process, String mark)
       throws IOException {
     target = process;
     if (recovering) {
@@ -316,6 +332,7 @@ final class RunDriver implements RunControl {
     state.moveTo(position);
     state.sent = paragraph();
     state.started = started;
+    state.mark = mark.isEmpty() ? null : mark;
     state.certain = first;
     if (process != null) {
       state.epochs.put(process.interpreterGroupId(), process.epoch());

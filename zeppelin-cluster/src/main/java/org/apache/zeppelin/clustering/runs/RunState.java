@@ -38,6 +38,9 @@ final class RunState {
   /** Identifies the execution of that paragraph. */
   String started = "";
 
+  /** See {@link RunControl#sends}; null if there is none, as in the runs of earlier releases. */
+  String mark;
+
   /** True if a result of that paragraph in its process can only be the one of this execution. */
   boolean certain;
 
@@ -70,6 +73,7 @@ final class RunState {
     run = run.toBuilder().position(position).build();
     sent = "";
     started = "";
+    mark = null;
     certain = false;
   }
 

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
@@ -426,6 +427,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public InterpreterCluster processes() {
     return interpreters.cluster();
+  }
+
+  @Override
+  public ZeppelinProcesses processCalls() {
+    return interpreters.processes();
   }
 
   @Override

@@ -56,6 +56,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final ClusterServices services;
   private final InterpreterSettingManager manager;
   private final InterpreterCluster cluster;
+  private final ZeppelinProcesses processes;
   private final SettingsOfMember settings;
   private final AngularVariables variables;
   private final SharedValues values;
@@ -87,7 +88,7 @@ final class MemberInterpreters implements AutoCloseable {
     Launches launches = new Launches();
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups = new ZeppelinGroups(manager, inPlace, versions, gateways.paragraph());
-    ZeppelinProcesses processes =
+    this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
             manager,
@@ -208,6 +209,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   InterpreterCluster cluster() {
     return cluster;
+  }
+
+  ZeppelinProcesses processes() {
+    return processes;
   }
 
   SettingsOfMember settings() {

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -178,6 +179,9 @@ final class ParagraphRuns implements ClusterRuns {
       context.setAuthenticationInfo(withoutTicket(context.getAuthenticationInfo()));
     }
     paragraph.sends();
+    Optional.ofNullable(paragraph.running())
+        .flatMap(running -> member.get().noteRuns().mark(running))
+        .ifPresent(mark -> setProperty(context, ReceivedParagraphs.PROPERTY, mark));
     if (paragraph.sendsAgain()) {
       LOGGER.warn(
           "Connection to a running paragraph lost, asking its process for the result paragraph={}"
@@ -190,8 +194,13 @@ final class ParagraphRuns implements ClusterRuns {
 
   /** Changes a request to run a paragraph into one that waits for its existing run. */
   private static void askForResultOnly(RemoteInterpreterContext context) {
+    setProperty(context, CurrentParagraph.RECOVER, "true");
+  }
+
+  /** The request shares its map with the paragraph. */
+  private static void setProperty(RemoteInterpreterContext context, String name, String value) {
     Map<String, String> properties = new HashMap<>(context.getLocalProperties());
-    properties.put(CurrentParagraph.RECOVER, "true");
+    properties.put(name, value);
     context.setLocalProperties(properties);
   }
 

@@ -59,6 +59,7 @@ public class RunCoordinatorTest {
   private final List<Run> ended = new CopyOnWriteArrayList<>();
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final AtomicInteger failingReads = new AtomicInteger();
+  private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -131,12 +132,17 @@ public class RunCoordinatorTest {
     @Override
     public Step execute(String paragraphId, RunControl control) {
       try {
-        control.sends("now", false, process);
+        control.sends("now", false, process, "mark");
         sent.add(paragraphId);
         return result(paragraphId);
       } catch (IOException e) {
         return new Step(Step.Kind.ERROR, e.getMessage());
       }
+    }
+
+    @Override
+    public Arrival arrival(String paragraphId, String mark) {
+      return arrival;
     }
 
     /** The process answers at once, with a result that it has kept. */
@@ -453,6 +459,25 @@ public class RunCoordinatorTest {
 
     assertTrue(run.error(), run.error().contains("not known whether this paragraph has run"));
     assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aResultCountsIfTheProcessHasReceivedTheMarkedParagraph() throws Exception {
+    abandon();
+    arrival = LocalRun.Arrival.ARRIVED;
+
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
+  }
+
+  @Test
+  public void aParagraphThatHasNotArrivedIsSentByTheNextOwner() throws Exception {
+    abandon();
+    sent.clear();
+    arrival = LocalRun.Arrival.NEVER;
+
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -36,6 +37,9 @@ final class RunPromises {
   /** Like Zeppelin's process, this one keeps only the last job of each paragraph. */
   private final Map<String, Job> jobs = new HashMap<>();
 
+  private final Map<String, Arrival> arrivals = new HashMap<>();
+  private int marks;
+
   private final Map<String, String> acknowledged = new TreeMap<>();
   private final Set<String> cancelled = new HashSet<>();
   private final Set<String> continued = new HashSet<>();
@@ -52,6 +56,19 @@ final class RunPromises {
       this.endNanos = endNanos;
       this.fails = fails;
     }
+  }
+
+  String newMark() {
+    return String.valueOf(++marks);
+  }
+
+  /** False if another server has asked about the mark first. */
+  boolean accepts(String mark) {
+    return mark.isEmpty() || arrivals.putIfAbsent(mark, Arrival.ARRIVED) == null;
+  }
+
+  Arrival arrival(String mark) {
+    return arrivals.computeIfAbsent(mark, any -> Arrival.NEVER);
   }
 
   Job receive(Run run, String paragraph) {

@@ -121,8 +121,10 @@ final class SimulatedRuns implements LocalRuns {
     public Step execute(String paragraph, RunControl control) {
       boolean first = promises.last(run, paragraph).isEmpty();
       start(paragraph);
+      // Some processes cannot record what they receive.
+      String mark = scheduler.random(4) == 0 ? "" : promises.newMark();
       try {
-        control.sends(String.valueOf(get(paragraph, "started")), first, null);
+        control.sends(String.valueOf(get(paragraph, "started")), first, null, mark);
       } catch (IOException e) {
         return new Step(Step.Kind.ERROR, e.getMessage());
       }
@@ -130,7 +132,14 @@ final class SimulatedRuns implements LocalRuns {
       for (int i = scheduler.random(20); i >= 0; i--) {
         scheduler.step();
       }
-      return await(paragraph, promises.receive(run, paragraph), control);
+      return promises.accepts(mark)
+          ? await(paragraph, promises.receive(run, paragraph), control)
+          : new Step(Step.Kind.ERROR, "Another server has the run");
+    }
+
+    @Override
+    public Arrival arrival(String paragraph, String mark) {
+      return promises.arrival(mark);
     }
 
     @Override

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 import org.apache.zeppelin.helium.HeliumType;
@@ -202,8 +204,34 @@ public final class FormerProcesses {
   }
 
   /**
+   * Makes the process record the paragraphs of a sender. See {@link ReceivedParagraphs}.
+   *
+   * @return the reason for each jar that the process cannot load; empty after a success
+   */
+  Map<String, String> recordParagraphs(RemoteInterpreterService.Client client, String sender) {
+    return load(client, ReceivedParagraphs.class, sender, "", "");
+  }
+
+  /** Returns an answer of {@link ReceivedParagraphs}; any other text if the process has none. */
+  String askReceived(RemoteInterpreterService.Client client, String mark, String paragraphId) {
+    StringBuilder answer = new StringBuilder();
+    load(client, ReceivedParagraphs.class, mark, "", paragraphId, answer::append);
+    return answer.toString();
+  }
+
+  private Map<String, String> load(
+      RemoteInterpreterService.Client client,
+      Class<?> type,
+      String id,
+      String noteId,
+      String paragraphId) {
+    return load(client, type, id, noteId, paragraphId, message -> {});
+  }
+
+  /**
    * Loads a Helium application in the process, from this module's jar on the process's machine.
    *
+   * @param unloaded gets the message with which the application was unloaded
    * @return the reason for each jar that was tried; empty after a success
    */
   private Map<String, String> load(
@@ -211,14 +239,15 @@ public final class FormerProcesses {
       Class<?> type,
       String id,
       String noteId,
-      String paragraphId) {
+      String paragraphId,
+      Consumer<String> unloaded) {
     Map<String, String> failures = new LinkedHashMap<>();
     for (String module : modules()) {
       try {
         RemoteApplicationResult result =
             client.loadApplication(id, application(module, type), noteId, paragraphId);
         if (result.isSuccess()) {
-          client.unloadApplication(id);
+          unloaded.accept(client.unloadApplication(id).getMsg());
           return Map.of();
         }
         failures.put(module, result.getMsg());

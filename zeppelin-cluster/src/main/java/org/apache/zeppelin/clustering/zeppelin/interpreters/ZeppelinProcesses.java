@@ -23,7 +23,9 @@ import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -159,20 +161,37 @@ public final class ZeppelinProcesses implements LocalInterpreters {
         System::nanoTime);
   }
 
-  /** See {@link LiveOutput.Request}. Has its own connection, because it can wait for long. */
+  /** See {@link LiveOutput.Request}. */
   public void resendOutput(RunningProcess process, String noteId, String paragraphId)
       throws IOException {
+    requireLoaded(call(process, client -> former.resendOutput(client, noteId, paragraphId)));
+  }
+
+  /** Makes the process record which paragraphs of this sender it receives. */
+  public void recordParagraphs(RunningProcess process, String sender) throws IOException {
+    requireLoaded(call(process, client -> former.recordParagraphs(client, sender)));
+  }
+
+  /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
+  public String askReceived(RunningProcess process, String mark, String paragraphId) {
+    return call(process, client -> former.askReceived(client, mark, paragraphId));
+  }
+
+  private static void requireLoaded(Map<String, String> failures) throws IOException {
+    if (!failures.isEmpty()) {
+      throw new IOException(
+          "the process cannot load the module ("
+              + failures
+              + "). Install the module under the same path on all machines");
+    }
+  }
+
+  /** Has its own connection, because a call can wait for long. */
+  private <R> R call(RunningProcess process, RemoteFunction<R, Client> function) {
     String group = process.interpreterGroupId();
     UnownedProcess link = links.to(group, group, process.host(), process.port(), false);
     try {
-      Map<String, String> failures =
-          link.callRemoteFunction(client -> former.resendOutput(client, noteId, paragraphId));
-      if (!failures.isEmpty()) {
-        throw new IOException(
-            "the process cannot load the module ("
-                + failures
-                + "). Install the module under the same path on all machines");
-      }
+      return link.callRemoteFunction(function);
     } finally {
       disconnect.accept(link);
       link.hangUp();

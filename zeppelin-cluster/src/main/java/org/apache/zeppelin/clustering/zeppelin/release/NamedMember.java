@@ -69,12 +69,25 @@ public final class NamedMember {
   /** Returns the value of the field in an object. */
   Object read(Object target) {
     try {
-      Field found = Class.forName(type).getDeclaredField(name);
-      found.setAccessible(true);
-      return found.get(target);
-    } catch (ClassNotFoundException | NoSuchFieldException | IllegalAccessException e) {
+      return accessible().get(target);
+    } catch (ReflectiveOperationException e) {
       throw absent();
     }
+  }
+
+  /** Sets the field in an object. */
+  void write(Object target, Object value) {
+    try {
+      accessible().set(target, value);
+    } catch (ReflectiveOperationException e) {
+      throw absent();
+    }
+  }
+
+  private Field accessible() throws ReflectiveOperationException {
+    Field found = Class.forName(type).getDeclaredField(name);
+    found.setAccessible(true);
+    return found;
   }
 
   /**

@@ -23,6 +23,10 @@ final class ProcessServer {
       NamedMember.field(
           RESEND, "org.apache.zeppelin.interpreter.InterpreterResultMessageOutput", "outList");
 
+  static final String RECEIVED = "ask a process whether it has received a paragraph";
+  static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
+  static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");
+
   private static final String REMOTE = "org.apache.zeppelin.interpreter.remote.";
   private static final String HANG_UP = "end the calls of a process to its lost manager";
   static final NamedMember CALLS =

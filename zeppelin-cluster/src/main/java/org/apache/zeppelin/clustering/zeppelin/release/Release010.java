@@ -183,6 +183,8 @@ final class Release010 implements ZeppelinRelease {
         ProcessServer.POOL,
         ProcessServer.MESSAGES,
         ProcessServer.PARTS,
+        ProcessServer.JOBS,
+        ProcessServer.JOB_CONTEXT,
         ProcessServer.CALLS,
         ProcessServer.IDLE,
         ProcessServer.CONNECTIONS,

@@ -75,6 +75,8 @@ final class Release011 extends SinceRelease011 {
         ProcessServer.POOL,
         ProcessServer.MESSAGES,
         ProcessServer.PARTS,
+        ProcessServer.JOBS,
+        ProcessServer.JOB_CONTEXT,
         ProcessServer.CALLS,
         ProcessServer.IDLE,
         ProcessServer.CONNECTIONS,

@@ -113,6 +113,8 @@ abstract class SinceRelease012 extends SinceRelease011 {
             ProcessServer.POOL,
             ProcessServer.MESSAGES,
             ProcessServer.PARTS,
+            ProcessServer.JOBS,
+            ProcessServer.JOB_CONTEXT,
             ProcessServer.CALLS,
             ProcessServer.IDLE,
             ProcessServer.CONNECTIONS,

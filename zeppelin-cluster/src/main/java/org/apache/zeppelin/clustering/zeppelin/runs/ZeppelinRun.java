@@ -61,6 +61,7 @@ final class ZeppelinRun implements LocalRun {
   private final AuthenticationInfo user;
   private final RunSetup setup;
   private final boolean isolated;
+  private final SendMarks marks;
 
   private final List<String> paragraphIds = new ArrayList<>();
 
@@ -93,6 +94,7 @@ final class ZeppelinRun implements LocalRun {
     this.user = user;
     this.setup = setup;
     this.isolated = isolated;
+    this.marks = runs.newMarks();
   }
 
   void add(String paragraphId) {
@@ -343,6 +345,11 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
+  public Arrival arrival(String paragraphId, String mark) {
+    return marks.arrival(paragraphId, mark);
+  }
+
+  @Override
   public Step recover(String paragraphId, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
@@ -443,6 +450,8 @@ final class ZeppelinRun implements LocalRun {
     private boolean recovers;
     private boolean returned;
 
+    private volatile String mark = "";
+
     /** True if a former owner has sent the paragraph. */
     private boolean sentBefore;
 
@@ -460,6 +469,10 @@ final class ZeppelinRun implements LocalRun {
     @SuppressWarnings("ReferenceEquality") // A reloaded note has equal paragraphs.
     boolean isOf(Paragraph other) {
       return paragraph == other;
+    }
+
+    String mark() {
+      return mark;
     }
 
     /** True while this server looks for the process to which the paragraph was sent. */
@@ -480,7 +493,8 @@ final class ZeppelinRun implements LocalRun {
     /** See {@link RunControl#sends}. */
     void sends(RunningProcess process) throws IOException {
       try {
-        control.sends(stamp(paragraph.getDateStarted()), first, process);
+        mark = sentBefore ? "" : marks.next(process);
+        control.sends(stamp(paragraph.getDateStarted()), first, process, mark);
       } catch (IOException e) {
         if (control.cancelled()) {
           QueuedRun.cancel(paragraph);

@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -75,6 +76,8 @@ public final class ZeppelinRuns implements LocalRuns {
     ZeppelinNotes localNotes();
 
     InterpreterCluster processes();
+
+    ZeppelinProcesses processCalls();
 
     /** True when this server has begun to stop its interpreter processes. */
     boolean isStopping();
@@ -405,6 +408,11 @@ public final class ZeppelinRuns implements LocalRuns {
     }
   }
 
+  /** The mark that the request for this paragraph must carry, after {@link #sends}. */
+  public Optional<String> mark(Paragraph paragraph) {
+    return executionOf(paragraph).map(ZeppelinRun.Execution::mark).flatMap(SendMarks::forProcess);
+  }
+
   /** Called when the calling thread has the result of a paragraph. */
   public void returned(Paragraph paragraph) {
     executionOf(paragraph).ifPresent(ZeppelinRun.Execution::returned);
@@ -527,6 +535,10 @@ public final class ZeppelinRuns implements LocalRuns {
 
   boolean hasProcess(String group) {
     return member.processes().processes().running(group).isPresent();
+  }
+
+  SendMarks newMarks() {
+    return new SendMarks(member.processes(), member.processCalls());
   }
 
   Recovery recovery() {

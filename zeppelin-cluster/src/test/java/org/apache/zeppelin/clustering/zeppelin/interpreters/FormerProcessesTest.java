@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -40,6 +39,7 @@ import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -299,9 +299,15 @@ public class FormerProcessesTest {
 
   private static String interpret(RemoteInterpreterService.Client client, String line)
       throws TException {
+    return interpret(client, line, Map.of());
+  }
+
+  private static String interpret(
+      RemoteInterpreterService.Client client, String line, Map<String, String> properties)
+      throws TException {
     RemoteInterpreterContext context =
         new RemoteInterpreterContext(
-            "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", new HashMap<>());
+            "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", properties);
     RemoteInterpreterResult result =
         client.interpret("session", Sharing.class.getName(), line, context);
     assertEquals(result.toString(), "SUCCESS", result.getCode());
@@ -336,6 +342,41 @@ public class FormerProcessesTest {
       assertTrue(client.resourcePoolGetAll().toString().contains("size"));
       verify(service, times(2)).getAllResources(GROUP);
       verify(service).addAngularObject(eq(GROUP), contains("large"));
+    }
+  }
+
+  @Test
+  public void processSaysWhetherItHasAParagraphAndRefusesItAfterwards() throws Exception {
+    int port = FreePorts.one();
+    interpreter(port);
+    try (TSocket socket = new TSocket(HOST, port)) {
+      socket.open();
+      RemoteInterpreterService.Client client =
+          new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
+      client.init(Map.of());
+      Map<String, String> properties =
+          Map.of(
+              "zeppelin.interpreter.localRepo", "local-repo",
+              "zeppelin.interpreter.result.cache", "3600");
+      client.createInterpreter(GROUP, "session", Sharing.class.getName(), properties, "user");
+      assertEquals(Map.of(), former.recordParagraphs(client, "crashed"));
+      assertEquals(Map.of(), former.recordParagraphs(client, "paused"));
+      String first = ReceivedParagraphs.mark("paused", 1);
+      String late = ReceivedParagraphs.mark("paused", 2);
+      String sent = ReceivedParagraphs.mark("crashed", 1);
+      interpret(client, "colour=green", Map.of(ReceivedParagraphs.PROPERTY, first));
+      interpret(client, "size=large", Map.of(ReceivedParagraphs.PROPERTY, sent));
+
+      for (int time = 0; time < 2; time++) {
+        assertEquals(ReceivedParagraphs.RECEIVED, former.askReceived(client, sent, "p"));
+        assertEquals(ReceivedParagraphs.NOT_RECEIVED, former.askReceived(client, late, "p"));
+        assertEquals("", former.askReceived(client, ReceivedParagraphs.mark("other", 1), "p"));
+      }
+      assertThrows(
+          TException.class,
+          () -> interpret(client, "colour=red", Map.of(ReceivedParagraphs.PROPERTY, late)));
+      assertEquals("green green", interpret(client, "colour"));
+      assertEquals("a later job has replaced it", "", former.askReceived(client, sent, "p"));
     }
   }
 }

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.release;
+
+import java.lang.ref.WeakReference;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BinaryOperator;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.helium.Application;
+import org.apache.zeppelin.helium.ApplicationContext;
+import org.apache.zeppelin.helium.ApplicationException;
+import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.resource.ResourceSet;
+
+/**
+ * Lets an interpreter process say whether it has received a paragraph from a server that was lost.
+ *
+ * <p>This class runs in the interpreter process, as a Helium application. With the id of a sender
+ * and no paragraph, it starts to record the paragraphs that carry a {@link #mark} of this sender.
+ * With a mark as its id, it refuses all further paragraphs of the sender, and answers.
+ */
+@TouchesZeppelin(ProcessServer.RECEIVED)
+public final class ReceivedParagraphs extends Application {
+
+  /** The local property that has the mark. Interpreters do not see it. */
+  public static final String PROPERTY = "zeppelin.cluster.send";
+
+  /** Answer: the job that the process has for the paragraph is the marked one. */
+  public static final String RECEIVED = "The process has the paragraph of the lost server";
+
+  /** Answer: the marked paragraph has not run, and never will. */
+  public static final String NOT_RECEIVED = "The lost server has not sent the paragraph";
+
+  private static final int REMEMBERED_SENDERS = 10_000;
+
+  /** Empty if there is none. */
+  private final String answer;
+
+  /**
+   * @param context has the id of a sender, or a mark and its paragraph
+   */
+  public ReceivedParagraphs(ApplicationContext context) {
+    super(context);
+    answer = record().apply(context.getApplicationInstanceId(), context.getParagraphId());
+  }
+
+  /**
+   * @param sender without spaces
+   * @param number rises with each paragraph of the sender, from 1
+   */
+  public static String mark(String sender, long number) {
+    return sender + " " + number;
+  }
+
+  /** The record may be of another release's jar, so only an interface of the JDK is used. */
+  @SuppressWarnings("unchecked")
+  private static BinaryOperator<String> record() {
+    Thread server = ProcessServer.find();
+    synchronized (server.getClass()) {
+      Object jobs = ProcessServer.JOBS.read(server);
+      if (!Proxy.isProxyClass(jobs.getClass())) {
+        jobs =
+            Proxy.newProxyInstance(
+                Jobs.class.getClassLoader(),
+                new Class<?>[] {ConcurrentMap.class},
+                new Jobs((Map<Object, Object>) jobs));
+        ProcessServer.JOBS.write(server, jobs);
+      }
+      return (BinaryOperator<String>) Proxy.getInvocationHandler(jobs);
+    }
+  }
+
+  /** Stands for Zeppelin's map of jobs, into which each job is put before it is submitted. */
+  private static final class Jobs implements InvocationHandler, BinaryOperator<String> {
+    private final Map<Object, Object> byParagraph;
+
+    /** The number and the job of the last paragraph of each sender. */
+    private final Map<String, Map.Entry<Long, WeakReference<Object>>> last =
+        BoundedMap.lru(REMEMBERED_SENDERS);
+
+    private final Set<String> fenced = new HashSet<>();
+
+    private Jobs(Map<Object, Object> byParagraph) {
+      this.byParagraph = byParagraph;
+    }
+
+    @Override
+    public synchronized Object invoke(Object proxy, Method method, Object[] arguments)
+        throws Throwable {
+      if (method.getName().equals("put")) {
+        receive(arguments[1]);
+      }
+      try {
+        return method.invoke(byParagraph, arguments);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
+
+    private void receive(Object job) {
+      InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
+      String mark = context.getLocalProperties().remove(PROPERTY);
+      if (mark == null) {
+        return;
+      }
+      String[] parts = mark.split(" ");
+      if (fenced.contains(parts[0])) {
+        throw new IllegalStateException("The paragraph was not run: another server has the run");
+      }
+      long number = Long.parseLong(parts[1]);
+      if (last.containsKey(parts[0]) && last.get(parts[0]).getKey() < number) {
+        last.put(parts[0], Map.entry(number, new WeakReference<>(job)));
+      }
+    }
+
+    @Override
+    public synchronized String apply(String id, String paragraphId) {
+      if (paragraphId.isEmpty()) {
+        last.putIfAbsent(id, Map.entry(0L, new WeakReference<>(null)));
+        return "";
+      }
+      String[] parts = id.split(" ");
+      long number = Long.parseLong(parts[1]);
+      fenced.add(parts[0]);
+      Map.Entry<Long, WeakReference<Object>> received = last.get(parts[0]);
+      if (received != null && received.getKey() < number) {
+        return NOT_RECEIVED;
+      }
+      Object job = received == null ? null : received.getValue().get();
+      if (job == null || received.getKey() != number) {
+        return "";
+      }
+      // When Zeppelin forgets the result of an earlier run, it removes the later job.
+      byParagraph.putIfAbsent(paragraphId, job);
+      return byParagraph.get(paragraphId) == job ? RECEIVED : "";
+    }
+  }
+
+  @Override
+  public void run(ResourceSet resources) {
+    // The constructor has done everything.
+  }
+
+  /** Only the message of this exception returns to the server. */
+  @Override
+  public void unload() throws ApplicationException {
+    if (!answer.isEmpty()) {
+      throw new ApplicationException(answer);
+    }
+  }
+}
