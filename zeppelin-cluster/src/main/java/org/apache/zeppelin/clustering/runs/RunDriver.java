@@ -131,8 +131,9 @@ final class RunDriver implements RunControl {
     if (!state.hasEnded()) {
       try {
         local.begin();
+        int first = position;
         if (!continued || resume()) {
-          runParagraphs(handsOver);
+          runParagraphs(handsOver, position > first);
         }
       } catch (IOException | RuntimeException e) {
         LOGGER.warn("Run failed {}", state.run, e);
@@ -193,9 +194,9 @@ final class RunDriver implements RunControl {
     return new Step(Step.Kind.LOST, UNKNOWN);
   }
 
-  private void runParagraphs(BooleanSupplier handsOver) {
+  private void runParagraphs(BooleanSupplier handsOver, boolean recovered) {
     // At least one paragraph, so that the run proceeds even if no other server takes the note.
-    boolean mayLeave = false;
+    boolean mayLeave = recovered;
     while (position < plan.paragraphs().size() && !cancelled()) {
       if (mayLeave && handsOver.getAsBoolean()) {
         commitPosition();

@@ -481,6 +481,27 @@ public class RunCoordinatorTest {
   }
 
   @Test
+  public void aDrainedServerSendsNoParagraphAfterTheOneThatItHasRecovered() throws Exception {
+    abandon();
+    arrival = LocalRun.Arrival.ARRIVED;
+    TestNode node = NODES.get(0);
+    RunEntries entries = new RunEntries(node.metadata, KEPT);
+    Optional<Entry> entry = Blocking.await(node.metadata.get(RunEntries.STATE + note));
+    RunDriver driver =
+        new RunDriver(
+            node.metadata,
+            entries,
+            node.servers.requireSession(),
+            new Paragraphs(0),
+            entries.plan(note).get(),
+            RunEntries.state(entry.get()));
+
+    assertTrue(driver.take(entry));
+    assertEquals(Optional.empty(), driver.drive(true, () -> true));
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
   public void aRunDoesNotGoOnAfterAnEarlierReleaseHasRunTheNote() throws Exception {
     abandon();
     states.put("p0", new ParagraphState("now", "now", true, null));
