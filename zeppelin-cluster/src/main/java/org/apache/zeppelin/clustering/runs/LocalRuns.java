@@ -23,6 +23,13 @@ public interface LocalRuns {
   /** Prepares the continuation of a run that has begun. */
   LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException;
 
+  /**
+   * Stops the processes that belong only to one run. Blocks.
+   *
+   * @param isolation see {@link LocalRun#isolation}
+   */
+  void stopProcesses(String noteId, String isolation);
+
   /** See {@link Runs#schedules}. */
   List<Schedule> schedules();
 }

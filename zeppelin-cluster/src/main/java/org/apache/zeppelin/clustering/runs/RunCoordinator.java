@@ -358,15 +358,22 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       state.failed(state.sent, error);
       state.end(false, System.currentTimeMillis());
     }
-    whenApplied(metadata.commit(entries.end(entry.getVersion(), state)), state.run);
+    whenApplied(
+        metadata.commit(entries.end(entry.getVersion(), state)),
+        () -> {
+          if (!state.isolation.isEmpty()) {
+            soon(executor, () -> local.stopProcesses(state.run.noteId(), state.isolation));
+          }
+          ended(state.run);
+        });
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // After a failure, there is nothing to report.
-  private void whenApplied(CompletableFuture<Result> commit, Run run) {
+  private void whenApplied(CompletableFuture<Result> commit, Runnable then) {
     commit.whenComplete(
         (result, failure) -> {
           if (failure == null && result.getCode() == ResultCode.OK) {
-            ended(run);
+            then.run();
           }
         });
   }
@@ -394,7 +401,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Run not continued note={}", noteId, e);
-      // Only a driver recovers the sent paragraph and stops the processes, so the checks retry.
+      // Only a driver recovers the sent paragraph, so the checks retry.
       if (local.owns(noteId)
           && (checks >= CHECKS_UNTIL_FAILED || RunEntries.state(entry.get()).driver.isEmpty())) {
         fail(entry.get(), "The run was not continued: " + e.getMessage());
@@ -486,7 +493,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
             .startMillis(0)
             .endMillis(System.currentTimeMillis())
             .build();
-    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), run);
+    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), () -> ended(run));
   }
 
   /** Removes the runs of a removed note. Does not block. */

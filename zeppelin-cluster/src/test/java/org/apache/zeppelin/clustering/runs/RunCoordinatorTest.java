@@ -8,6 +8,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -58,6 +59,8 @@ public class RunCoordinatorTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final List<Run> ended = new CopyOnWriteArrayList<>();
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
+  private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+  private String isolation = "";
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
 
@@ -81,6 +84,9 @@ public class RunCoordinatorTest {
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
       when(local.open(any(), any())).then(call -> new Paragraphs(2));
       when(local.reopen(any(), any(), any())).then(call -> reopen());
+      doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
+          .when(local)
+          .stopProcesses(any(), any());
       RunCoordinator runs =
           new RunCoordinator(
               node.metadata,
@@ -164,7 +170,7 @@ public class RunCoordinatorTest {
 
     @Override
     public String isolation() {
-      return "";
+      return isolation;
     }
 
     @Override
@@ -418,9 +424,11 @@ public class RunCoordinatorTest {
 
   @Test
   public void aRunFailsIfItsNoteStaysUnreadable() throws Exception {
+    isolation = "night";
     assertEquals(
         "The run was not continued: unreadable",
         continuedAfterFailingReads(Integer.MAX_VALUE).error());
+    TestNodes.await("the stop of its processes", () -> stopped.contains(note + " night"));
   }
 
   @Test

@@ -63,6 +63,9 @@ final class SimulatedRuns implements LocalRuns {
   }
 
   @Override
+  public void stopProcesses(String noteId, String isolation) {}
+
+  @Override
   public List<Schedule> schedules() {
     return List.of();
   }

@@ -418,7 +418,7 @@ final class ZeppelinRun implements LocalRun {
     }
     ZeppelinRuns.paragraphs(note).forEach(paragraph -> paragraph.setInterpreter(null));
     // This server's Zeppelin knows only the processes that it has used itself.
-    runs.stopProcesses("-isolated-" + note.getId() + "-" + setup.startTime);
+    runs.stopProcesses(note.getId(), setup.startTime);
   }
 
   @Override

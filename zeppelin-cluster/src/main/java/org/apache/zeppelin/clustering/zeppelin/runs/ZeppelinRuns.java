@@ -520,8 +520,9 @@ public final class ZeppelinRuns implements LocalRuns {
     member.delayedSaves().changed(note.getId());
   }
 
-  /** Stops the processes whose interpreter groups have this ending. */
-  void stopProcesses(String ending) {
+  @Override
+  public void stopProcesses(String noteId, String isolation) {
+    String ending = "-isolated-" + noteId + "-" + isolation;
     for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
       try {
         if (group.endsWith(ending)) {
