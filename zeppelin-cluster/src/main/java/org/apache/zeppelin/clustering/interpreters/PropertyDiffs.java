@@ -10,6 +10,12 @@ import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 /** Computes and applies differences between the properties of a process and of its setting. */
 public final class PropertyDiffs {
 
+  /**
+   * A run of a whole note sets these in its interpreters to select its own queue. If it starts the
+   * process, they must not make the paragraphs of other notes wait in that queue.
+   */
+  private static final Set<String> OF_RUN = Set.of(".execution.mode", ".noteId");
+
   private PropertyDiffs() {}
 
   /** An empty difference. */
@@ -29,6 +35,8 @@ public final class PropertyDiffs {
   /** Applies the changes to the given properties. */
   public static void apply(PropertyDiff diff, Map<? super String, ? super String> properties) {
     properties.keySet().removeAll(diff.getRemoved());
-    properties.putAll(diff.getChanged());
+    Map<String, String> changed = new HashMap<>(diff.getChanged());
+    changed.keySet().removeAll(OF_RUN);
+    properties.putAll(changed);
   }
 }

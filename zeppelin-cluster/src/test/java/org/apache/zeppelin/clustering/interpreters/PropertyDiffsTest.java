@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -22,5 +23,17 @@ public class PropertyDiffsTest {
     PropertyDiffs.apply(diff, changed);
     assertEquals(after, changed);
     assertEquals(PropertyDiffs.none(), PropertyDiffs.between(after, after));
+  }
+
+  @Test
+  public void theQueueOfTheRunThatHasStartedAProcessIsNotThatOfOtherNotes() {
+    PropertyDiff diff =
+        PropertyDiffs.between(
+            Map.of(), Map.of(".execution.mode", "note", ".noteId", "first", "colour", "red"));
+    Map<String, String> other = new HashMap<>(Map.of(".noteId", "second"));
+
+    PropertyDiffs.apply(diff, other);
+
+    assertEquals(Map.of(".noteId", "second", "colour", "red"), other);
   }
 }
