@@ -577,7 +577,8 @@ public class ContinuedRunsIT {
 
     void stop() throws Exception {
       // A request that the killed server may have received fails, and says so.
-      cluster.await("the stop", () -> ann.call(1, "DELETE", path, null), r -> r.statusCode() == 200);
+      cluster.await(
+          "the stop", () -> ann.call(1, "DELETE", path, null), r -> r.statusCode() == 200);
     }
 
     /** Also lets the paragraph go on, if its process still has it. */

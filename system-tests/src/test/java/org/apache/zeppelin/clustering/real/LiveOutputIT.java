@@ -19,8 +19,8 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The paragraphs
- * end only after the page has shown what they printed during the fault.
+ * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The
+ * paragraphs end only after the page has shown what they printed during the fault.
  */
 public class LiveOutputIT {
 

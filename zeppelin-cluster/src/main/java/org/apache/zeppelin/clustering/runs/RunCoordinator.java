@@ -493,7 +493,8 @@ public final class RunCoordinator implements Runs, AutoCloseable {
             .startMillis(0)
             .endMillis(System.currentTimeMillis())
             .build();
-    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), () -> ended(run));
+    whenApplied(
+        retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), () -> ended(run));
   }
 
   /** Removes the runs of a removed note. Does not block. */

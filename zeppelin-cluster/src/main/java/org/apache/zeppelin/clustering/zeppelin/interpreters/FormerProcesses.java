@@ -179,7 +179,8 @@ public final class FormerProcesses {
     }
   }
 
-  private void keepValues(ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
+  private void keepValues(
+      ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
     String cause = lost ? ReconnectedProcess.LOST : "";
     Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", cause);
     if (!failures.isEmpty()) {

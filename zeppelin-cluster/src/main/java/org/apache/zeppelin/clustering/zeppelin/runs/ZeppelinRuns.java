@@ -225,7 +225,8 @@ public final class ZeppelinRuns implements LocalRuns {
    * @param runner the user of that paragraph; empty if unknown
    * @return false if Zeppelin must handle the call, because the note is missing or already running
    */
-  public boolean runCalled(String noteId, String caller, Optional<String> runner) throws IOException {
+  public boolean runCalled(String noteId, String caller, Optional<String> runner)
+      throws IOException {
     if (!owns(noteId) || !listed(noteId)) {
       return false;
     }
