@@ -94,6 +94,12 @@ public final class RequestSaves {
     return request != null && !request.failed.isEmpty();
   }
 
+  /** True if the calling thread handles a user's request to start or cancel a run in the note. */
+  public boolean controlsRun(String noteId) {
+    Request request = requests.get();
+    return request != null && request.changes.get(noteId) == Change.RUN;
+  }
+
   /** Ends the request without a save. */
   public void discard() {
     requests.remove();

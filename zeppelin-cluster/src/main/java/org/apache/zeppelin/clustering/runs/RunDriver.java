@@ -220,8 +220,9 @@ final class RunDriver implements RunControl {
   /** The stop of a process aborts its paragraphs. That is a failure, and no user's cancel. */
   private Step unlessStopped(Step step) {
     RunningProcess process = target;
-    if (step.kind() != Step.Kind.ABORTED || process == null || isRunning(process)) {
-      return step;
+    boolean dropped = step.kind() == Step.Kind.DROPPED;
+    if (!(dropped || step.kind() == Step.Kind.ABORTED) || process == null || isRunning(process)) {
+      return dropped ? new Step(Step.Kind.ERROR, step.error()) : step;
     }
     return new Step(
         Step.Kind.ERROR, "Interpreter process " + process.interpreterGroupId() + " was stopped");

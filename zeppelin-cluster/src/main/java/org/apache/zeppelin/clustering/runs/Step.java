@@ -14,6 +14,8 @@ public final class Step {
     PASSED,
     /** A user has cancelled the paragraph. */
     ABORTED,
+    /** The paragraph was aborted, but not by a user's stop. This counts as an error. */
+    DROPPED,
     /** The paragraph was not run, and no further one may. */
     REFUSED,
     /** The process was lost, or nobody knows whether the paragraph ran. */
@@ -30,9 +32,19 @@ public final class Step {
     this.error = error;
   }
 
-  /** The step of a paragraph that was aborted while it ran. Its error is then no failure. */
-  public Step afterAbort() {
+  /** This step if a user has stopped the paragraph. By chance, Zeppelin shows that as an error. */
+  public Step afterStop() {
     return kind == Kind.ERROR ? new Step(Kind.ABORTED, error) : this;
+  }
+
+  /** This step if no user has stopped the paragraph. */
+  public Step withoutStop() {
+    return kind == Kind.ABORTED
+        ? new Step(
+            Kind.DROPPED,
+            "The paragraph was aborted, for example because its interpreter was restarted or did"
+                + " not start")
+        : this;
   }
 
   Kind kind() {

@@ -398,7 +398,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return delayedSaves;
   }
 
-  RequestSaves saves() {
+  @Override
+  public RequestSaves saves() {
     return saves;
   }
 

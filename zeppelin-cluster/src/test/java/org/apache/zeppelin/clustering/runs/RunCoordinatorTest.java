@@ -366,6 +366,24 @@ public class RunCoordinatorTest {
     assertTrue(run.error(), run.error().endsWith(" was stopped"));
   }
 
+  @Test
+  public void onlyAStopByAUserCountsAsACancel() throws Exception {
+    for (Step.Kind shown : List.of(Step.Kind.ABORTED, Step.Kind.ERROR)) {
+      for (boolean byUser : List.of(true, false)) {
+        Paragraphs paragraphs =
+            new Paragraphs(2) {
+              @Override
+              Step result(String id) {
+                Step step = new Step(shown, "text");
+                return byUser ? step.afterStop() : step.withoutStop();
+              }
+            };
+        assertEquals(
+            byUser ? Run.Outcome.CANCELLED : Run.Outcome.FAILED, run(paragraphs).get().outcome());
+      }
+    }
+  }
+
   private static long commitSetting(String id, long version) {
     EntryValue value = EntryValue.setting(new SettingEntry().setJson("{}"));
     Command command = EntryCommands.set(Keys.setting(id), version, value);

@@ -458,7 +458,7 @@ final class ZeppelinRun implements LocalRun {
     /** True when an abort of that paragraph reaches its process. */
     private volatile boolean found;
 
-    private volatile boolean interrupted;
+    private volatile boolean stoppedByUser;
 
     private Execution(Paragraph paragraph, RunControl control, boolean first) {
       this.paragraph = paragraph;
@@ -485,9 +485,9 @@ final class ZeppelinRun implements LocalRun {
       return note == other;
     }
 
-    /** Zeppelin marks an abort after its call, and by then the process may report an error. */
+    /** Called before a user aborts the paragraph. */
     void aborts() {
-      interrupted = true;
+      stoppedByUser = true;
     }
 
     /** See {@link RunControl#sends}. */
@@ -539,7 +539,7 @@ final class ZeppelinRun implements LocalRun {
       runs.executions().remove(note.getId(), this);
       // Zeppelin holds this lock from the last status until it has saved the result.
       synchronized (paragraph) {
-        return interrupted ? step(paragraph).afterAbort() : step(paragraph);
+        return stoppedByUser ? step(paragraph).afterStop() : step(paragraph).withoutStop();
       }
     }
 

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
@@ -70,6 +71,8 @@ public final class ZeppelinRuns implements LocalRuns {
     OpenNotes openNotes();
 
     DelayedSaves delayedSaves();
+
+    RequestSaves saves();
 
     Recovery recovery();
 
@@ -420,14 +423,15 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Cancels the run if it has this paragraph before it, but executes none on this server yet.
-   * Zeppelin's abort would then reach neither the run nor the process.
+   * Called before each abort of a paragraph. A user's abort cancels the run if it has this
+   * paragraph before it, but executes none on this server yet. Zeppelin would then reach neither
+   * the run nor the process.
    *
    * @return false if Zeppelin must abort the paragraph
    */
   public boolean cancelsInstead(Paragraph paragraph) throws IOException {
     Note note = paragraph.getNote();
-    if (note == null || note.isRemoved()) {
+    if (note == null || note.isRemoved() || !member.saves().controlsRun(note.getId())) {
       return false;
     }
     String noteId = note.getId();
