@@ -346,7 +346,17 @@ final class ZeppelinRun implements LocalRun {
 
   @Override
   public Arrival arrival(String paragraphId, String mark) {
-    return marks.arrival(paragraphId, mark);
+    Arrival arrival = marks.arrival(paragraphId, mark);
+    Paragraph paragraph = note.getParagraph(paragraphId);
+    // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
+    if (arrival == Arrival.NEVER
+        && paragraph != null
+        && paragraph.getStatus().isRunning()
+        && paragraph.getInterpreter() == null) {
+      paragraph.setStatusWithoutNotification(Job.Status.ABORT);
+      runs.changed(note);
+    }
+    return arrival;
   }
 
   @Override

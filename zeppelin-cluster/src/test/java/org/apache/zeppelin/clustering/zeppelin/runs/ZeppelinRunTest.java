@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package org.apache.zeppelin.clustering.zeppelin.runs;
+
+import static org.junit.Assert.assertEquals;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
+import org.junit.Test;
+
+public class ZeppelinRunTest {
+
+  /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
+  @Test
+  public void aConfParagraphThatWasSavedAsRunningCanBeSentAgain() {
+    SendMarks marks = new SendMarks(null, null);
+    ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    when(runs.newMarks()).thenReturn(marks);
+    Note note = mock(Note.class);
+    Paragraph paragraph = new Paragraph("p", note, null);
+    paragraph.setStatusWithoutNotification(Job.Status.RUNNING);
+    when(note.getParagraph("p")).thenReturn(paragraph);
+    ZeppelinRun run =
+        new ZeppelinRun(runs, note, null, null, new RunSetup(RunSetup.Mode.NOTE), false);
+
+    assertEquals(Arrival.NEVER, run.arrival("p", marks.next(null)));
+    assertEquals(Job.Status.ABORT, paragraph.getStatus());
+  }
+}
