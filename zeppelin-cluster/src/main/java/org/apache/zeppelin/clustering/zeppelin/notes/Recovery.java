@@ -96,8 +96,15 @@ public final class Recovery {
 
   /** The result of a paragraph that was stored as PENDING, until its note is recovered. */
   private static final class Waited extends InterpreterResult {
-    Waited() {
-      super(Code.ERROR);
+    /** Not null if the paragraph was showing why it waits, or is of an older Zeppelin. */
+    private final transient InterpreterResult stored;
+
+    Waited(InterpreterResult stored) {
+      super(stored == null ? Code.ERROR : stored.code());
+      this.stored = stored;
+      if (stored != null && stored.message() != null) {
+        stored.message().forEach(this::add);
+      }
     }
   }
 
@@ -112,7 +119,7 @@ public final class Recovery {
       Paragraph paragraph = note.getParagraph(i);
       String user = paragraph.getUser();
       if (paragraph.getStatus() == Job.Status.PENDING) {
-        steps.add(() -> paragraph.setResult(new Waited()));
+        steps.add(() -> paragraph.setResult(new Waited(paragraph.getReturn())));
       } else if (paragraph.getStatus() == Job.Status.RUNNING && user != null) {
         // The user selects the process and the session.
         steps.add(() -> paragraph.setAuthenticationInfo(new AuthenticationInfo(user)));
@@ -165,11 +172,15 @@ public final class Recovery {
   }
 
   private void waited(String noteId, Paragraph paragraph) {
+    Waited waited = (Waited) paragraph.getReturn();
     if (runs.hasAhead(noteId, paragraph.getId())) {
-      paragraph.setResult(null);
+      paragraph.setResult(waited.stored);
     } else {
       LOGGER.warn("Waiting paragraph not run paragraph={} note={}", paragraph.getId(), noteId);
-      end(paragraph, WAITED, Job.Status.ABORT);
+      InterpreterResult result =
+          new InterpreterResult(InterpreterResult.Code.ERROR, waited.message());
+      result.add(InterpreterResult.Type.TEXT, WAITED);
+      end(paragraph, result, Job.Status.ABORT);
     }
   }
 
@@ -231,12 +242,12 @@ public final class Recovery {
 
   /** Saves and shows an error as the result of a paragraph that does not run. */
   public void fail(Paragraph paragraph, String text) {
-    end(paragraph, text, Job.Status.ERROR);
+    end(paragraph, new InterpreterResult(InterpreterResult.Code.ERROR, text), Job.Status.ERROR);
   }
 
-  private void end(Paragraph paragraph, String text, Job.Status status) {
+  private void end(Paragraph paragraph, InterpreterResult result, Job.Status status) {
     listener.get().ifPresent(paragraph::setListener);
-    paragraph.setReturn(new InterpreterResult(InterpreterResult.Code.ERROR, text), null);
+    paragraph.setReturn(result, null);
     // Without an end of the last run, the next one would not count as waiting.
     paragraph.setDateFinished(new Date());
     // Zeppelin saves and shows only a change of the status.
