@@ -11,6 +11,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -62,12 +64,15 @@ public class ContinuedRunsIT {
             "zeppelin.credentials.encryptKey=0123456789abcdef");
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
     ann.awaitOnline(SERVERS);
+    for (int server = 1; server <= SERVERS; server++) {
+      int unused = server;
+      cluster.await(
+          "the scheduler of a server without a request for notes",
+          () -> cluster.log(unused),
+          log -> log.contains("NON_CLUSTERED started"));
+    }
     // Otherwise Zeppelin runs the paragraphs of several notes one after the other.
     ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "scoped"));
-    for (int server = 1; server <= SERVERS; server++) {
-      // The first call about notes starts Zeppelin's scheduler.
-      ann.get(server, "/notebook");
-    }
   }
 
   @AfterClass
@@ -145,10 +150,19 @@ public class ContinuedRunsIT {
       return paragraph(server, number).get("results").toString();
     }
 
+    /** Lets the note fire once. A time that has passed during the request may never fire. */
     void schedule() throws Exception {
-      ZonedDateTime due = ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(3);
-      String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
-      ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
+      for (int seconds = 3; logged("Run started").isEmpty(); seconds *= 2) {
+        ZonedDateTime due =
+            ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(seconds).withNano(0);
+        String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
+        ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
+        if (Instant.now().isBefore(due.toInstant())) {
+          return;
+        }
+        // The owner runs no firing of a schedule that was changed.
+        ann.delete(owner, "/notebook/cron/" + id);
+      }
     }
 
     /** The lines of all servers about this event, each as the server and the rest of the line. */
@@ -256,6 +270,7 @@ public class ContinuedRunsIT {
         assertFalse(whole.toString(), whole.toString().contains("\"word\":\"given\""));
       }
       awaitNoProcessOf(scheduled, other);
+      answer.get(1, TimeUnit.MINUTES);
     }
   }
 
@@ -280,7 +295,6 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
-    ways.answer.get(1, TimeUnit.MINUTES);
     ann.delete(1, drain);
     ann.awaitOnline(SERVERS);
   }
@@ -339,6 +353,7 @@ public class ContinuedRunsIT {
   @Test
   public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
     Ways ways = new Ways(2, 3);
+    ShortRuns brief = new ShortRuns(2);
 
     cluster.script("pause", "2");
     try {
@@ -354,6 +369,58 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
+    brief.assertComplete();
+  }
+
+  /**
+   * Runs of paragraphs that end at once, so that a fault hits the moments around a send. Their
+   * process also has the results of an earlier run. The last paragraph waits for the test.
+   */
+  private static final class ShortRuns {
+    private static final int NOTES = 4;
+    private static final int PARAGRAPHS = 8;
+
+    private final Path dir = FOLDER.newFolder().toPath();
+    private final Path end = dir.resolve("end");
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> numbers = new ArrayList<>();
+
+    ShortRuns(int owner) throws Exception {
+      IntStream.range(0, PARAGRAPHS).forEach(number -> numbers.add(String.valueOf(number)));
+      Files.writeString(end, "");
+      for (int i = 0; i < NOTES; i++) {
+        String note = ann.note(owner, dir.getFileName() + "-" + i);
+        for (String number : numbers) {
+          ann.paragraph(owner, note, "%sample append " + dir.resolve(note) + " " + number);
+        }
+        ann.paragraph(owner, note, "%sample wait " + end);
+        ann.post(owner, "/notebook/job/" + note, null);
+        notes.add(note);
+      }
+      assertComplete();
+      Files.delete(end);
+      for (String note : notes) {
+        Files.delete(dir.resolve(note));
+        // The end of the last run is committed before Zeppelin accepts the next one.
+        cluster.await(
+            "the start",
+            () -> ann.call(owner, "POST", "/notebook/job/" + note, null).statusCode(),
+            status -> status == 200);
+      }
+    }
+
+    void assertComplete() throws Exception {
+      Files.writeString(end, "");
+      for (String note : notes) {
+        JsonObject runs =
+            cluster.await(
+                "the end of the run of " + note,
+                () -> ann.get(1, "/cluster/runs/" + note).getAsJsonObject(),
+                found -> found.has("last") && found.getAsJsonArray("running").size() == 0);
+        assertTrue(runs.toString(), has(runs.getAsJsonObject("last"), "outcome", "succeeded"));
+        assertEquals(numbers, Files.readAllLines(dir.resolve(note)));
+      }
+    }
   }
 
   /** The last test, because the server stays down. */
@@ -370,32 +437,59 @@ public class ContinuedRunsIT {
     Counted revoked = new Counted(3);
     permit(revoked, "ann", "bob");
     cluster.as(1, "bob", "autumn").post(1, "/notebook/job/" + revoked.id, null);
+    Counted called = new Counted(3);
+    permit(called, "ann", "bob");
+    cluster.as(1, "bob", "autumn").run(1, "%sample run " + called.id).success();
     Ways ways = new Ways(3, 1);
-    for (Counted note : List.of(restarted, lost, configured, revoked)) {
+    for (Counted note : List.of(restarted, lost, configured, revoked, called)) {
       note.awaitRunning();
     }
     permit(revoked, "ann");
+    permit(called, "ann");
+    Queued queued = new Queued();
+    Stopped whole = new Stopped(false);
+    Stopped button = new Stopped(true);
     List<JsonObject> processes = ann.processes(1);
+    ShortRuns brief = new ShortRuns(3);
 
-    cluster.script("kill", "3");
+    // Not by the script, which returns when other servers may already have taken over.
+    ProcessHandle server = ProcessHandle.of(cluster.pid(3)).orElseThrow();
+    server.destroyForcibly();
     for (JsonObject process : processes) {
       if (process.toString().matches(".*-isolated-(" + lost.id + "|" + restarted.id + ").*")) {
         ProcessHandle.of(process.get("pid").getAsLong()).orElseThrow().destroyForcibly();
       }
     }
+    server.onExit().get();
+    whole.stop();
+    button.stop();
     ways.awaitContinued();
     ways.pass("2");
+    ways.blocking.awaitParagraph("4");
+    assertFalse("a blocking call waits for the end of the run", ways.answer.isDone());
     ways.pass("4");
 
     ways.assertComplete();
+    queued.assertReported();
+    brief.assertComplete();
+    assertEquals(
+        List.of("other position=1 outcome=RUNNING arrival=ARRIVED"),
+        ways.scheduled.logged("Last paragraph checked"));
     lost.assertEnds("other position=1 outcome=FAILED");
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));
 
-    revoked.pass("2");
-    revoked.assertEnds("other position=2 outcome=FAILED");
-    assertEquals(List.of("1", "2"), revoked.ran());
-    assertTrue(revoked.result(1, 3), revoked.result(1, 3).contains("bob may no longer run"));
+    whole.assertCancelled();
+    button.assertCancelled();
+
+    for (Counted note : List.of(revoked, called)) {
+      note.pass("2");
+      note.assertEnds("other position=2 outcome=FAILED");
+      assertEquals(List.of("1", "2"), note.ran());
+      assertTrue(note.result(1, 3), note.result(1, 3).contains("bob may no longer run"));
+      JsonObject runs = ann.get(1, "/cluster/runs/" + note.id).getAsJsonObject();
+      assertEquals("bob", runs.getAsJsonObject("last").get("user").getAsString());
+    }
 
     cluster.await("the second attempt", restarted::ran, ran -> ran.size() == 4);
     restarted.pass("2");
@@ -408,6 +502,95 @@ public class ContinuedRunsIT {
     configured.pass("4");
     configured.assertEnds("other position=7 outcome=SUCCEEDED");
     assertTrue(configured.result(1, 6), configured.result(1, 6).contains("red"));
+    whole.assertNothingMoreRan();
+    button.assertNothingMoreRan();
+  }
+
+  /** Single paragraphs on server 3, in a process of their user: one runs, and two notes wait. */
+  private static final class Queued {
+    private final Path end = FOLDER.newFolder().toPath().resolve("end");
+    private final String note;
+    private final String running;
+    private final List<List<String>> waiting = new ArrayList<>();
+
+    Queued() throws Exception {
+      JsonObject setting = ann.setting(3, "sample").deepCopy();
+      setting.remove("id");
+      setting.addProperty("name", "single");
+      setting.getAsJsonObject("option").addProperty("perNote", "shared");
+      setting.getAsJsonObject("option").addProperty("perUser", "isolated");
+      ZeppelinClient.setProperty(setting, "sample.concurrency", "1");
+      ann.post(3, "/interpreter/setting", setting);
+      note = ann.note(3, "running");
+      running = ann.paragraph(3, note, "%single wait " + end + "\necho done");
+      ann.start(3, note, running);
+      cluster.await(
+          "the status", () -> ann.paragraphOf(3, note, running), p -> has(p, "status", "RUNNING"));
+      for (String id : List.of(note, ann.note(3, "only-waiting"))) {
+        String paragraph = ann.paragraph(3, id, "%single echo late");
+        ann.start(3, id, paragraph);
+        // Saves the note now, not a second later.
+        ann.paragraph(3, id, "");
+        waiting.add(List.of(id, paragraph));
+      }
+    }
+
+    void assertReported() throws Exception {
+      for (List<String> ids : waiting) {
+        String line = "Waiting paragraph not run paragraph=" + ids.get(1);
+        cluster.await(
+            "the report in a note that nobody has opened",
+            () -> cluster.log(1) + cluster.log(2),
+            log -> log.contains(line));
+        JsonObject shown = ann.paragraphOf(1, ids.get(0), ids.get(1));
+        assertTrue(shown.toString(), has(shown, "status", "ABORT"));
+        assertTrue(shown.toString(), shown.toString().contains("paragraph waited was lost"));
+      }
+      Files.writeString(end, "");
+      JsonObject ended =
+          cluster.await(
+              "the end of the running paragraph",
+              () -> ann.paragraphOf(1, note, running),
+              p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      assertTrue(ended.toString(), has(ended, "status", "FINISHED"));
+    }
+  }
+
+  /** A run on server 3, whose first paragraph waits until Zeppelin's own stop cancels it. */
+  private static final class Stopped {
+    private final Counted note;
+    private final String path;
+    private final Path began;
+    private final Path end;
+
+    Stopped(boolean byParagraph) throws Exception {
+      Path dir = FOLDER.newFolder().toPath();
+      began = dir.resolve("began");
+      end = dir.resolve("end");
+      String append = "append " + began + " line\n";
+      note = new Counted(3, "", "%sample " + append + "wait " + end + "\n" + append);
+      List<String> ids = ann.paragraphIds(3, note.id);
+      path = "/notebook/job/" + note.id + (byParagraph ? "/" + ids.get(ids.size() - 6) : "");
+      ann.post(1, "/notebook/job/" + note.id, null);
+      cluster.await("the first paragraph", () -> Files.exists(began), Boolean::booleanValue);
+    }
+
+    void stop() throws Exception {
+      // A request that the killed server may have received fails, and says so.
+      cluster.await(
+          "the stop", () -> ann.call(1, "DELETE", path, null), r -> r.statusCode() == 200);
+    }
+
+    /** Also lets the paragraph go on, if its process still has it. */
+    void assertCancelled() throws Exception {
+      note.assertEnds("other position=0 outcome=CANCELLED");
+      Files.writeString(end, "");
+    }
+
+    void assertNothingMoreRan() throws Exception {
+      assertEquals(List.of("line"), Files.readAllLines(began));
+      assertEquals(List.of(), note.ran());
+    }
   }
 
   private static void permit(Counted note, String... users) throws Exception {

@@ -55,6 +55,13 @@ public interface ClusterRuns {
    */
   boolean runCalled(String noteId, String caller) throws IOException;
 
+  /**
+   * Called before Zeppelin aborts a paragraph.
+   *
+   * @return true if the module has cancelled the run of the whole note instead
+   */
+  boolean aborts(Paragraph paragraph);
+
   /** Called when the calling thread starts to run the paragraph. */
   void begins(Paragraph paragraph);
 
@@ -139,6 +146,13 @@ public interface ClusterRuns {
    * @return true when the module cleans up instead
    */
   boolean noteRemoved(InterpreterSettingManager interpreters, Note note, AuthenticationInfo user);
+
+  /**
+   * Called before Zeppelin resets the paragraphs of a note that it has parsed.
+   *
+   * @return what to do afterwards; null for nothing
+   */
+  Runnable reads(Note note);
 
   /** True while the calling thread reads a note in order to continue its running paragraphs. */
   boolean keepsRunning();

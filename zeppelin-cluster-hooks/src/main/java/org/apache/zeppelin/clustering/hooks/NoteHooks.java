@@ -40,11 +40,21 @@ final class NoteHooks {
             .method("getBindedInterpreter", new String[0])
             .advice("NotebookHooks$Group"));
     hooks.add(
+        Hook.forPurpose("know what ran and waited in a note whose owner was lost")
+            .in("notebook.Note")
+            .method("postProcessParagraphs", new String[0])
+            .advice("NotebookHooks$Read"));
+    hooks.add(
         Hook.forPurpose("know which paragraph a thread runs")
             .in("notebook.Paragraph")
             .method("jobRun", new String[0])
             .returning("org.apache.zeppelin.interpreter.InterpreterResult")
             .advice("NotebookHooks$Run"));
+    hooks.add(
+        Hook.forPurpose("stop a run of a whole note that has no paragraph on this server yet")
+            .in("notebook.Paragraph")
+            .method("jobAbort", new String[0])
+            .advice("NotebookHooks$Abort"));
     hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (REST)")
             .in("notebook.Note")

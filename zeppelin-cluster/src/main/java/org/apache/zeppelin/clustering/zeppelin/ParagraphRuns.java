@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -83,7 +85,17 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean runCalled(String noteId, String caller) throws IOException {
-    return member.get().noteRuns().runCalled(noteId, caller);
+    Optional<String> user = member.get().interpreters().events().runner();
+    return member.get().noteRuns().runCalled(noteId, caller, user);
+  }
+
+  @Override
+  public boolean aborts(Paragraph aborted) {
+    try {
+      return member.get().noteRuns().cancelsInstead(aborted);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   @Override
@@ -167,6 +179,9 @@ final class ParagraphRuns implements ClusterRuns {
       context.setAuthenticationInfo(withoutTicket(context.getAuthenticationInfo()));
     }
     paragraph.sends();
+    Optional.ofNullable(paragraph.running())
+        .flatMap(running -> member.get().noteRuns().mark(running))
+        .ifPresent(mark -> setProperty(context, ReceivedParagraphs.PROPERTY, mark));
     if (paragraph.sendsAgain()) {
       LOGGER.warn(
           "Connection to a running paragraph lost, asking its process for the result paragraph={}"
@@ -179,8 +194,13 @@ final class ParagraphRuns implements ClusterRuns {
 
   /** Changes a request to run a paragraph into one that waits for its existing run. */
   private static void askForResultOnly(RemoteInterpreterContext context) {
+    setProperty(context, CurrentParagraph.RECOVER, "true");
+  }
+
+  /** The request shares its map with the paragraph. */
+  private static void setProperty(RemoteInterpreterContext context, String name, String value) {
     Map<String, String> properties = new HashMap<>(context.getLocalProperties());
-    properties.put(CurrentParagraph.RECOVER, "true");
+    properties.put(name, value);
     context.setLocalProperties(properties);
   }
 
@@ -268,6 +288,11 @@ final class ParagraphRuns implements ClusterRuns {
   public boolean noteRemoved(
       InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
     return member.get().cleanup().removed(interpreters, note, user);
+  }
+
+  @Override
+  public Runnable reads(Note note) {
+    return kept.inThisThread() ? Recovery.remember(note) : null;
   }
 
   @Override

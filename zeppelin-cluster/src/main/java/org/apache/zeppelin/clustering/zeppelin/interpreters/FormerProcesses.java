@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 import org.apache.zeppelin.helium.HeliumType;
@@ -152,16 +154,18 @@ public final class FormerProcesses {
    * Makes the process send its events, and its requests for values of other processes, to another
    * event server. The process keeps its own values and variables.
    *
+   * @param lost false if the former manager hands the process over, and still answers its calls
    * @throws IOException when the process does not answer; a hung process never does
    */
-  void reconnect(ProcessEntry process, String eventHost, int eventPort) throws IOException {
+  void reconnect(ProcessEntry process, String eventHost, int eventPort, boolean lost)
+      throws IOException {
     try (TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS)) {
       socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
       socket.open();
       RemoteInterpreterService.Client client =
           new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
       client.reconnect(eventHost, eventPort);
-      keepValues(process, client);
+      keepValues(process, client, lost);
     } catch (TException e) {
       throw new IOException(
           "its process at "
@@ -175,8 +179,10 @@ public final class FormerProcesses {
     }
   }
 
-  private void keepValues(ProcessEntry process, RemoteInterpreterService.Client client) {
-    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", "");
+  private void keepValues(
+      ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
+    String cause = lost ? ReconnectedProcess.LOST : "";
+    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", cause);
     if (!failures.isEmpty()) {
       LOGGER.warn(
           "Shared values of a process lost process={}: the process cannot load the module ({})."
@@ -199,8 +205,34 @@ public final class FormerProcesses {
   }
 
   /**
+   * Makes the process record the paragraphs of a sender. See {@link ReceivedParagraphs}.
+   *
+   * @return the reason for each jar that the process cannot load; empty after a success
+   */
+  Map<String, String> recordParagraphs(RemoteInterpreterService.Client client, String sender) {
+    return load(client, ReceivedParagraphs.class, sender, "", "");
+  }
+
+  /** Returns an answer of {@link ReceivedParagraphs}; any other text if the process has none. */
+  String askReceived(RemoteInterpreterService.Client client, String mark, String paragraphId) {
+    StringBuilder answer = new StringBuilder();
+    load(client, ReceivedParagraphs.class, mark, "", paragraphId, answer::append);
+    return answer.toString();
+  }
+
+  private Map<String, String> load(
+      RemoteInterpreterService.Client client,
+      Class<?> type,
+      String id,
+      String noteId,
+      String paragraphId) {
+    return load(client, type, id, noteId, paragraphId, message -> {});
+  }
+
+  /**
    * Loads a Helium application in the process, from this module's jar on the process's machine.
    *
+   * @param unloaded gets the message with which the application was unloaded
    * @return the reason for each jar that was tried; empty after a success
    */
   private Map<String, String> load(
@@ -208,14 +240,15 @@ public final class FormerProcesses {
       Class<?> type,
       String id,
       String noteId,
-      String paragraphId) {
+      String paragraphId,
+      Consumer<String> unloaded) {
     Map<String, String> failures = new LinkedHashMap<>();
     for (String module : modules()) {
       try {
         RemoteApplicationResult result =
             client.loadApplication(id, application(module, type), noteId, paragraphId);
         if (result.isSuccess()) {
-          client.unloadApplication(id);
+          unloaded.accept(client.unloadApplication(id).getMsg());
           return Map.of();
         }
         failures.put(module, result.getMsg());

@@ -23,6 +23,19 @@ final class ProcessServer {
       NamedMember.field(
           RESEND, "org.apache.zeppelin.interpreter.InterpreterResultMessageOutput", "outList");
 
+  static final String RECEIVED = "ask a process whether it has received a paragraph";
+  static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
+  static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");
+
+  private static final String REMOTE = "org.apache.zeppelin.interpreter.remote.";
+  private static final String HANG_UP = "end the calls of a process to its lost manager";
+  static final NamedMember CALLS =
+      NamedMember.field(HANG_UP, REMOTE + "RemoteInterpreterEventClient", "remoteClient");
+  static final NamedMember IDLE =
+      NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "clientPool");
+  static final NamedMember CONNECTIONS =
+      NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "remoteClientFactory");
+
   private ProcessServer() {}
 
   /** Returns the thread that is Zeppelin's server for calls to this process. */

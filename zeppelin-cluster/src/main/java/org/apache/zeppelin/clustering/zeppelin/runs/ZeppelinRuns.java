@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
@@ -28,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
@@ -39,6 +39,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -47,6 +48,7 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -63,7 +65,6 @@ public final class ZeppelinRuns implements LocalRuns {
   private static final Gson GSON = new GsonBuilder().serializeNulls().create();
   private static final DateTimeFormatter START_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
-  private static final long END_CHECK_MILLIS = 100;
 
   /** The parts of this server that runs need. They are created after this class. */
   public interface Member {
@@ -71,16 +72,23 @@ public final class ZeppelinRuns implements LocalRuns {
 
     DelayedSaves delayedSaves();
 
+    RequestSaves saves();
+
     Recovery recovery();
 
     ZeppelinNotes localNotes();
 
     InterpreterCluster processes();
 
+    ZeppelinProcesses processCalls();
+
     /** True when this server has begun to stop its interpreter processes. */
     boolean isStopping();
 
     List<Schedule> schedules();
+
+    /** The id under which another server waits for the run that the calling thread starts. */
+    Optional<String> awaitedRun();
   }
 
   private final ClusterServices services;
@@ -140,7 +148,8 @@ public final class ZeppelinRuns implements LocalRuns {
       boolean isolated,
       Map<String, Object> parameters)
       throws IOException {
-    Run run = coordinator.newRun(note.getId(), Run.Trigger.REST, user.getUser()).build();
+    String id = member.awaitedRun().orElseGet(RunCoordinator::newId);
+    Run run = coordinator.newRun(id, note.getId(), Run.Trigger.REST, user.getUser()).build();
     ZeppelinRun execution = wholeNote(note, run, user, isolated, parameters);
     if (!blocking) {
       coordinator.runInBackground(run, execution);
@@ -148,29 +157,12 @@ public final class ZeppelinRuns implements LocalRuns {
     }
     Optional<Run> ended = coordinator.run(run, execution);
     if (ended.isEmpty()) {
-      awaitEnd(run);
-    } else if (lacksParagraph(note, ended.get())) {
-      throw new IOException(ended.get().error());
+      // Otherwise a drain could not release the note.
+      member.openNotes().endUseByRequest();
+      ended = coordinator.awaitEnd(run.noteId(), run.id());
     }
-  }
-
-  private static boolean lacksParagraph(Note note, Run run) {
-    return !run.failedParagraph().isEmpty() && note.getParagraph(run.failedParagraph()) == null;
-  }
-
-  private void awaitEnd(Run run) throws IOException {
-    // Otherwise a drain could not release the note.
-    member.openNotes().endUseByRequest();
-    try {
-      while (coordinator
-          .find(run.noteId(), run.id())
-          .filter(present -> present.outcome() == Run.Outcome.RUNNING)
-          .isPresent()) {
-        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("This server is stopping. Another server continues the run", e);
+    if (ended.filter(Run::lacksParagraph).isPresent()) {
+      throw new IOException(ended.get().error());
     }
   }
 
@@ -195,7 +187,7 @@ public final class ZeppelinRuns implements LocalRuns {
           sent == null
               ? coordinator.run(run, wholeNote(note, run, user, false, Map.of()))
               : runPage(note, run, user, sent);
-      if (ended.isPresent() && lacksParagraph(note, ended.get())) {
+      if (ended.filter(Run::lacksParagraph).isPresent()) {
         throw new IOException(ended.get().error());
       }
       return sent == null || ended.filter(end -> end.position() < end.count()).isEmpty();
@@ -229,19 +221,22 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Starts a run for {@code z.runNote}. As in Zeppelin, each paragraph runs as its last user.
+   * Starts a run for {@code z.runNote}. The run belongs to its caller. As in Zeppelin, each
+   * paragraph runs as its last user: code in a shared process can name any caller.
    *
    * @param caller the paragraph that makes the call; it is left out
+   * @param runner the user of that paragraph; empty if unknown
    * @return false if Zeppelin must handle the call, because the note is missing or already running
    */
-  public boolean runCalled(String noteId, String caller) throws IOException {
+  public boolean runCalled(String noteId, String caller, Optional<String> runner)
+      throws IOException {
     if (!owns(noteId) || !listed(noteId)) {
       return false;
     }
     Note note = note(noteId);
     List<Paragraph> paragraphs = paragraphs(note);
     paragraphs.removeIf(paragraph -> paragraph.getId().equals(caller));
-    String name = paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0));
+    String name = runner.orElse(paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0)));
     Run run = coordinator.newRun(noteId, Run.Trigger.PARAGRAPH, name).build();
     RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
     AuthenticationInfo user = withPresentRoles(name);
@@ -253,6 +248,8 @@ public final class ZeppelinRuns implements LocalRuns {
         setup.users.put(paragraph.getId(), userOf(paragraph));
       }
     }
+    setup.runners.addAll(setup.users.values());
+    setup.runners.removeIf(other -> !mayRun(noteId, withPresentRoles(other)));
     try {
       coordinator.runInBackground(run, execution);
       return true;
@@ -409,9 +406,42 @@ public final class ZeppelinRuns implements LocalRuns {
     }
   }
 
+  /** The mark that the request for this paragraph must carry, after {@link #sends}. */
+  public Optional<String> mark(Paragraph paragraph) {
+    return executionOf(paragraph).map(ZeppelinRun.Execution::mark).flatMap(SendMarks::forProcess);
+  }
+
   /** Called when the calling thread has the result of a paragraph. */
   public void returned(Paragraph paragraph) {
     executionOf(paragraph).ifPresent(ZeppelinRun.Execution::returned);
+  }
+
+  /**
+   * Called before each abort of a paragraph. A user's abort cancels the run if it has this
+   * paragraph before it, but executes none on this server yet. Zeppelin would then reach neither
+   * the run nor the process.
+   *
+   * @return false if Zeppelin must abort the paragraph
+   */
+  public boolean cancelsInstead(Paragraph paragraph) throws IOException {
+    Note note = paragraph.getNote();
+    if (note == null || note.isRemoved() || !member.saves().controlsRun(note.getId())) {
+      return false;
+    }
+    String noteId = note.getId();
+    executionOf(paragraph).ifPresent(ZeppelinRun.Execution::aborts);
+    ZeppelinRun.Execution execution = executions.get(noteId);
+    Job.Status status = paragraph.getStatus();
+    // A paragraph that was read as running has no interpreter.
+    boolean scheduled =
+        status.isPending() || (status.isRunning() && paragraph.getInterpreter() != null);
+    boolean missed =
+        execution == null || !execution.isIn(note) ? !scheduled : execution.looksFor(paragraph);
+    if (missed && owns(noteId) && coordinator.hasAhead(noteId, paragraph.getId())) {
+      coordinator.cancelPresent(noteId);
+      return true;
+    }
+    return false;
   }
 
   private Optional<ZeppelinRun.Execution> executionOf(Paragraph paragraph) {
@@ -489,8 +519,9 @@ public final class ZeppelinRuns implements LocalRuns {
     member.delayedSaves().changed(note.getId());
   }
 
-  /** Stops the processes whose interpreter groups have this ending. */
-  void stopProcesses(String ending) {
+  @Override
+  public void stopProcesses(String noteId, String isolation) {
+    String ending = "-isolated-" + noteId + "-" + isolation;
     for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
       try {
         if (group.endsWith(ending)) {
@@ -504,6 +535,10 @@ public final class ZeppelinRuns implements LocalRuns {
 
   boolean hasProcess(String group) {
     return member.processes().processes().running(group).isPresent();
+  }
+
+  SendMarks newMarks() {
+    return new SendMarks(member.processes(), member.processCalls());
   }
 
   Recovery recovery() {
