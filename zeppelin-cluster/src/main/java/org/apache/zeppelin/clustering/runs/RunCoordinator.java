@@ -18,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -60,6 +61,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private static final int CHECKS_UNTIL_FAILED = 30;
 
   private static final long SWEEP_MILLIS = 60_000;
+  private static final long END_CHECK_MILLIS = 100;
 
   /** As many as Zeppelin has for runs that no caller waits for. */
   private static final int BACKGROUND_THREADS = 50;
@@ -76,6 +78,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** The notes whose driver is about to end. */
   private final Set<String> ending = ConcurrentHashMap.newKeySet();
+
+  /** The drivers that wait for a background thread, by note. */
+  private final Map<String, Runnable> waiting = new ConcurrentHashMap<>();
 
   private final Set<String> claiming = ConcurrentHashMap.newKeySet();
   private final ExecutorService executor = DaemonThreads.cached("cluster-runs");
@@ -115,7 +120,8 @@ public final class RunCoordinator implements Runs, AutoCloseable {
                   long index, String key, Optional<Entry> before, Optional<Entry> after) {
                 if (key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty()) {
                   check(key.substring(Keys.NOTE_PREFIX.length()), 0);
-                } else if (key.startsWith(RunEntries.STATE) && before.isEmpty()) {
+                } else if (key.startsWith(RunEntries.STATE)
+                    && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
                   check(key.substring(RunEntries.STATE.length()), 0);
                 }
               }
@@ -126,8 +132,18 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Returns a builder for a run that is requested now. */
   public Run.Builder newRun(String noteId, Run.Trigger trigger, String user) {
+    return newRun(newId(), noteId, trigger, user);
+  }
+
+  /** Returns an id for a run that another server will start. */
+  public static String newId() {
+    return RunEntries.newId();
+  }
+
+  /** Returns a builder for a run that is requested now, with a {@link #newId}. */
+  public Run.Builder newRun(String id, String noteId, Run.Trigger trigger, String user) {
     long now = System.currentTimeMillis();
-    return Run.builder(RunEntries.newId(), noteId)
+    return Run.builder(id, noteId)
         .trigger(trigger)
         .user(user)
         .dueMillis(now)
@@ -154,7 +170,15 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Run not begun, its driver tries again {}", run, e);
     }
-    soon(background, () -> drive(run, execution, driver, false));
+    Runnable work = () -> drive(run, execution, driver, false);
+    waiting.put(run.noteId(), work);
+    soon(background, () -> unlessBegun(run.noteId(), work));
+  }
+
+  private void unlessBegun(String noteId, Runnable work) {
+    if (waiting.remove(noteId, work)) {
+      work.run();
+    }
   }
 
   private RunDriver begin(Run run, LocalRun execution) throws IOException {
@@ -277,6 +301,10 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    * @param checks how many periodic checks have found the run as it is
    */
   private void check(String noteId, int checks) {
+    Runnable work = waiting.get(noteId);
+    if (work != null && entries.present(noteId).filter(RunEntries::cancelled).isPresent()) {
+      soon(executor, () -> unlessBegun(noteId, work));
+    }
     Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
     if (entry.isEmpty() || !local.listed(noteId)) {
       return;
@@ -330,15 +358,22 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       state.failed(state.sent, error);
       state.end(false, System.currentTimeMillis());
     }
-    whenApplied(metadata.commit(entries.end(entry.getVersion(), state)), state.run);
+    whenApplied(
+        metadata.commit(entries.end(entry.getVersion(), state)),
+        () -> {
+          if (!state.isolation.isEmpty()) {
+            soon(executor, () -> local.stopProcesses(state.run.noteId(), state.isolation));
+          }
+          ended(state.run);
+        });
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // After a failure, there is nothing to report.
-  private void whenApplied(CompletableFuture<Result> commit, Run run) {
+  private void whenApplied(CompletableFuture<Result> commit, Runnable then) {
     commit.whenComplete(
         (result, failure) -> {
           if (failure == null && result.getCode() == ResultCode.OK) {
-            ended(run);
+            then.run();
           }
         });
   }
@@ -366,7 +401,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Run not continued note={}", noteId, e);
-      // Only a driver recovers the sent paragraph and stops the processes, so the checks retry.
+      // Only a driver recovers the sent paragraph, so the checks retry.
       if (local.owns(noteId)
           && (checks >= CHECKS_UNTIL_FAILED || RunEntries.state(entry.get()).driver.isEmpty())) {
         fail(entry.get(), "The run was not continued: " + e.getMessage());
@@ -418,6 +453,17 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         .isPresent();
   }
 
+  /** True if the run of the note has this paragraph before it, or has not seen its end yet. */
+  public boolean hasAhead(String noteId, String paragraphId) {
+    Optional<RunState> state = entries.present(noteId).map(RunEntries::state);
+    return state.isPresent()
+        && !state.get().hasEnded()
+        && entries
+            .plan(noteId)
+            .map(plan -> plan.paragraphs().lastIndexOf(paragraphId) >= state.get().run.position())
+            .orElse(true);
+  }
+
   /** The processes to which the present runs of all servers have sent a paragraph. */
   public Set<ProcessRef> usedProcesses() {
     return metadata.local().list(RunEntries.STATE).stream()
@@ -447,7 +493,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
             .startMillis(0)
             .endMillis(System.currentTimeMillis())
             .build();
-    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), run);
+    whenApplied(retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), () -> ended(run));
   }
 
   /** Removes the runs of a removed note. Does not block. */
@@ -526,13 +572,22 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   @Override
   public boolean cancel(String noteId, String runId) throws IOException {
+    return cancel(noteId, runId::equals);
+  }
+
+  /** Like {@link #cancel}, for whichever run the note has. */
+  public void cancelPresent(String noteId) throws IOException {
+    cancel(noteId, runId -> true);
+  }
+
+  private boolean cancel(String noteId, Predicate<String> meant) throws IOException {
     try {
       return metadata
           .update(
               Blocking.await(metadata.get(RunEntries.STATE + noteId)),
               present ->
                   present
-                      .filter(entry -> RunEntries.state(entry).run.id().equals(runId))
+                      .filter(entry -> meant.test(RunEntries.state(entry).run.id()))
                       .map(
                           entry ->
                               RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))
@@ -542,6 +597,35 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } catch (MetadataException e) {
       throw new IOException("The run may not have been cancelled: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Waits for the end of a run, on whichever server that is.
+   *
+   * @return the last record of the run; empty if it has not started
+   * @throws IOException if this server stops, with a message for the user
+   */
+  public Optional<Run> awaitEnd(String noteId, String runId) throws IOException {
+    try {
+      // This server's copy may lack the start of the run.
+      Blocking.await(metadata.get(RunEntries.STATE + noteId));
+    } catch (MetadataException e) {
+      LOGGER.debug("Run read from this server's copy run={}", runId, e);
+    }
+    Optional<Run> last = Optional.empty();
+    for (Optional<Run> now = find(noteId, runId); now.isPresent(); now = find(noteId, runId)) {
+      last = now;
+      if (now.get().outcome() != Run.Outcome.RUNNING) {
+        break;
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("This server is stopping. Another server continues the run", e);
+      }
+    }
+    return last;
   }
 
   @Override

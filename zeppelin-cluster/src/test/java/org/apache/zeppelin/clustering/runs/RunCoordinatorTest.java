@@ -8,6 +8,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,7 +59,10 @@ public class RunCoordinatorTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final List<Run> ended = new CopyOnWriteArrayList<>();
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
+  private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+  private String isolation = "";
   private final AtomicInteger failingReads = new AtomicInteger();
+  private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -79,6 +84,9 @@ public class RunCoordinatorTest {
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
       when(local.open(any(), any())).then(call -> new Paragraphs(2));
       when(local.reopen(any(), any(), any())).then(call -> reopen());
+      doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
+          .when(local)
+          .stopProcesses(any(), any());
       RunCoordinator runs =
           new RunCoordinator(
               node.metadata,
@@ -130,12 +138,17 @@ public class RunCoordinatorTest {
     @Override
     public Step execute(String paragraphId, RunControl control) {
       try {
-        control.sends("now", false, process);
+        control.sends("now", false, process, "mark");
         sent.add(paragraphId);
         return result(paragraphId);
       } catch (IOException e) {
         return new Step(Step.Kind.ERROR, e.getMessage());
       }
+    }
+
+    @Override
+    public Arrival arrival(String paragraphId, String mark) {
+      return arrival;
     }
 
     /** The process answers at once, with a result that it has kept. */
@@ -157,7 +170,7 @@ public class RunCoordinatorTest {
 
     @Override
     public String isolation() {
-      return "";
+      return isolation;
     }
 
     @Override
@@ -235,6 +248,39 @@ public class RunCoordinatorTest {
 
     assertEquals(Run.Outcome.CANCELLED, run(paragraphs).get().outcome());
     assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aCancelledRunDoesNotWaitForAThread() throws Exception {
+    RunCoordinator owner = servers.get(0);
+    CompletableFuture<Step> busy = new CompletableFuture<>();
+    int threads = 50;
+    for (int i = 0; i < threads; i++) {
+      owner.runInBackground(
+          owner.newRun(note + i, Run.Trigger.REST, "ann").build(),
+          new Paragraphs(1) {
+            @Override
+            public Step execute(String id, RunControl control) {
+              return busy.join();
+            }
+          });
+    }
+    try {
+      owner.runInBackground(owner.newRun(note, Run.Trigger.REST, "ann").build(), new Paragraphs(1));
+      servers.get(1).cancelPresent(note);
+
+      TestNodes.await(
+          "the end of the run",
+          () -> {
+            owner.checkAll();
+            return !owner.history(note).isEmpty();
+          });
+    } finally {
+      busy.complete(Step.DONE);
+    }
+    assertEquals(Run.Outcome.CANCELLED, owner.history(note).get(0).outcome());
+    assertEquals(List.of(), sent);
+    TestNodes.await("the end of all runs", () -> ended.size() > threads);
   }
 
   @Test
@@ -378,9 +424,11 @@ public class RunCoordinatorTest {
 
   @Test
   public void aRunFailsIfItsNoteStaysUnreadable() throws Exception {
+    isolation = "night";
     assertEquals(
         "The run was not continued: unreadable",
         continuedAfterFailingReads(Integer.MAX_VALUE).error());
+    TestNodes.await("the stop of its processes", () -> stopped.contains(note + " night"));
   }
 
   @Test
@@ -418,6 +466,46 @@ public class RunCoordinatorTest {
     Run run = resumed();
 
     assertTrue(run.error(), run.error().contains("not known whether this paragraph has run"));
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void aResultCountsIfTheProcessHasReceivedTheMarkedParagraph() throws Exception {
+    abandon();
+    arrival = LocalRun.Arrival.ARRIVED;
+
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
+  }
+
+  @Test
+  public void aParagraphThatHasNotArrivedIsSentByTheNextOwner() throws Exception {
+    abandon();
+    sent.clear();
+    arrival = LocalRun.Arrival.NEVER;
+
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0", "p1", "p2"), sent);
+  }
+
+  @Test
+  public void aDrainedServerSendsNoParagraphAfterTheOneThatItHasRecovered() throws Exception {
+    abandon();
+    arrival = LocalRun.Arrival.ARRIVED;
+    TestNode node = NODES.get(0);
+    RunEntries entries = new RunEntries(node.metadata, KEPT);
+    Optional<Entry> entry = Blocking.await(node.metadata.get(RunEntries.STATE + note));
+    RunDriver driver =
+        new RunDriver(
+            node.metadata,
+            entries,
+            node.servers.requireSession(),
+            new Paragraphs(0),
+            entries.plan(note).get(),
+            RunEntries.state(entry.get()));
+
+    assertTrue(driver.take(entry));
+    assertEquals(Optional.empty(), driver.drive(true, () -> true));
     assertEquals(List.of("p0"), sent);
   }
 

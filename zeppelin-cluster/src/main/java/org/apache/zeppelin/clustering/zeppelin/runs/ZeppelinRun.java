@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -60,6 +61,7 @@ final class ZeppelinRun implements LocalRun {
   private final AuthenticationInfo user;
   private final RunSetup setup;
   private final boolean isolated;
+  private final SendMarks marks;
 
   private final List<String> paragraphIds = new ArrayList<>();
 
@@ -92,6 +94,7 @@ final class ZeppelinRun implements LocalRun {
     this.user = user;
     this.setup = setup;
     this.isolated = isolated;
+    this.marks = runs.newMarks();
   }
 
   void add(String paragraphId) {
@@ -232,12 +235,12 @@ final class ZeppelinRun implements LocalRun {
   public Step execute(String paragraphId, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
-      return new Step(Step.Kind.REFUSED, "The note has no paragraph " + paragraphId + " any more");
+      return new Step(Step.Kind.REFUSED, Run.NO_PARAGRAPH + paragraphId + " any more");
     }
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;
     }
-    Optional<String> refusal = refusal();
+    Optional<String> refusal = refusal(paragraphId);
     if (refusal.isPresent()) {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
@@ -270,16 +273,21 @@ final class ZeppelinRun implements LocalRun {
     }
   }
 
-  private Optional<String> refusal() {
+  private Optional<String> refusal(String paragraphId) {
     if (obstacle != null) {
       return Optional.of(
           "The run was not continued on another server: " + obstacle + ". Run the note again.");
     }
     boolean checks = setup.permitted && (continued || setup.mode == RunSetup.Mode.PAGE);
-    return checks && !runs.mayRun(note.getId(), user)
-        ? Optional.of(
-            "The run has stopped, because user " + user.getUser() + " may no longer run this note.")
-        : Optional.empty();
+    Optional<AuthenticationInfo> actor =
+        Optional.ofNullable(setup.users.get(paragraphId))
+            .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
+            .map(runs::withPresentRoles);
+    return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
+        .filter(checked -> !runs.mayRun(note.getId(), checked))
+        .map(AuthenticationInfo::getUser)
+        .map(name -> "The run has stopped, because user " + name + " may no longer run this note.")
+        .findFirst();
   }
 
   /** The properties of a process that has not started end with the server that has set them. */
@@ -337,6 +345,11 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
+  public Arrival arrival(String paragraphId, String mark) {
+    return marks.arrival(paragraphId, mark);
+  }
+
+  @Override
   public Step recover(String paragraphId, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
@@ -348,7 +361,12 @@ final class ZeppelinRun implements LocalRun {
     }
     Execution execution = new Execution(executed, control, false);
     execution.recovers = true;
-    return execution.await(() -> runs.recovery().continueRun(note.getId(), executed));
+    execution.sentBefore = true;
+    return execution.await(
+        () -> {
+          runs.recovery().continueRun(note.getId(), executed);
+          execution.found = true;
+        });
   }
 
   private Step step(Paragraph paragraph) {
@@ -400,7 +418,7 @@ final class ZeppelinRun implements LocalRun {
     }
     ZeppelinRuns.paragraphs(note).forEach(paragraph -> paragraph.setInterpreter(null));
     // This server's Zeppelin knows only the processes that it has used itself.
-    runs.stopProcesses("-isolated-" + note.getId() + "-" + setup.startTime);
+    runs.stopProcesses(note.getId(), setup.startTime);
   }
 
   @Override
@@ -432,6 +450,16 @@ final class ZeppelinRun implements LocalRun {
     private boolean recovers;
     private boolean returned;
 
+    private volatile String mark = "";
+
+    /** True if a former owner has sent the paragraph. */
+    private boolean sentBefore;
+
+    /** True when an abort of that paragraph reaches its process. */
+    private volatile boolean found;
+
+    private volatile boolean interrupted;
+
     private Execution(Paragraph paragraph, RunControl control, boolean first) {
       this.paragraph = paragraph;
       this.control = control;
@@ -443,10 +471,30 @@ final class ZeppelinRun implements LocalRun {
       return paragraph == other;
     }
 
+    String mark() {
+      return mark;
+    }
+
+    /** True while this server looks for the process to which the paragraph was sent. */
+    boolean looksFor(Paragraph other) {
+      return isOf(other) && sentBefore && !found;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A reloaded note is equal.
+    boolean isIn(Note other) {
+      return note == other;
+    }
+
+    /** Zeppelin marks an abort after its call, and by then the process may report an error. */
+    void aborts() {
+      interrupted = true;
+    }
+
     /** See {@link RunControl#sends}. */
     void sends(RunningProcess process) throws IOException {
       try {
-        control.sends(stamp(paragraph.getDateStarted()), first, process);
+        mark = sentBefore ? "" : marks.next(process);
+        control.sends(stamp(paragraph.getDateStarted()), first, process, mark);
       } catch (IOException e) {
         if (control.cancelled()) {
           QueuedRun.cancel(paragraph);
@@ -491,13 +539,13 @@ final class ZeppelinRun implements LocalRun {
       runs.executions().remove(note.getId(), this);
       // Zeppelin holds this lock from the last status until it has saved the result.
       synchronized (paragraph) {
-        return step(paragraph);
+        return interrupted ? step(paragraph).afterAbort() : step(paragraph);
       }
     }
 
     private void cancel() {
       try {
-        if (QueuedRun.is(paragraph)) {
+        if (!sentBefore && QueuedRun.is(paragraph)) {
           QueuedRun.cancel(paragraph);
         } else {
           paragraph.abort();
