@@ -81,7 +81,7 @@ final class NoteHooks {
             .method("onStatusChange")
             .advice("SchedulerHooks$Report"));
     hooks.add(
-        Hook.forPurpose("show a run as RUNNING when its process still reports the last one")
+        Hook.forPurpose("show each run as RUNNING while its own process runs it")
             .in("scheduler.RemoteScheduler$JobStatusPoller")
             .method("getStatus", new String[0])
             .advice("SchedulerHooks$Polled"));

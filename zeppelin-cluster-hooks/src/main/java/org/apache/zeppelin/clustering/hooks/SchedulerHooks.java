@@ -2,7 +2,11 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.scheduler.JobListener;
 
 /** Advice for {@code RemoteScheduler}: the status of runs. */
 final class SchedulerHooks {
@@ -60,16 +64,44 @@ final class SchedulerHooks {
   }
 
   /**
-   * A process can still report the final status of the paragraph's last run. Zeppelin then stops
-   * polling, and the new run is neither shown nor saved as RUNNING (0.10.0 to 0.12.1).
+   * Corrects two cases in which a run is neither shown nor saved as RUNNING (0.10.0 to 0.12.1).
+   *
+   * <ul>
+   *   <li>The scheduler of a whole note asks the interpreter of its first paragraph about all.
+   *   <li>A process can still report the final status of the paragraph's last run. Zeppelin then
+   *       stops polling.
+   * </ul>
    */
   static final class Polled {
     private Polled() {}
 
+    /** Returns null if Zeppelin must ask. */
+    @SuppressWarnings({"rawtypes", "unchecked"}) // The listener is generic only in some releases.
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static Job.Status enter(
+        @Advice.FieldValue("job") Job<?> job, @Advice.FieldValue("listener") JobListener runner) {
+      Interpreter own = job instanceof Paragraph ? ((Paragraph) job).getInterpreter() : null;
+      if (ClusterHooks.cluster() == null || !(own instanceof RemoteInterpreter)) {
+        return null;
+      }
+      RemoteInterpreter remote = (RemoteInterpreter) own;
+      if (remote.isOpened() && Job.Status.RUNNING.name().equals(remote.getStatus(job.getId()))) {
+        runner.onStatusChange(job, Job.Status.PENDING, Job.Status.RUNNING);
+        return Job.Status.RUNNING;
+      }
+      return job.getStatus();
+    }
+
     @Advice.OnMethodExit
     static void exit(
-        @Advice.FieldValue("job") Job<?> job, @Advice.Return(readOnly = false) Job.Status status) {
-      if (ClusterHooks.cluster() != null && status.isCompleted() && job.getStatus().isPending()) {
+        @Advice.Enter Job.Status asked,
+        @Advice.FieldValue("job") Job<?> job,
+        @Advice.Return(readOnly = false) Job.Status status) {
+      if (asked != null) {
+        status = asked;
+      } else if (ClusterHooks.cluster() != null
+          && status.isCompleted()
+          && job.getStatus().isPending()) {
         status = Job.Status.PENDING;
       }
     }

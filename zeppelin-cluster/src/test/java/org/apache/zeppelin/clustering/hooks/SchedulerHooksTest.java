@@ -25,6 +25,7 @@ import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -201,6 +202,39 @@ public class SchedulerHooksTest {
         };
 
     run(new TestJob(() -> await(running), listener));
+
+    assertEquals(List.of("PENDING", "RUNNING", "FINISHED"), events);
+  }
+
+  /** The scheduler of a whole note has the interpreter of the first paragraph. */
+  @Test(timeout = 10_000)
+  public void paragraphOfAnotherInterpreterIsShownAsRunning() throws Exception {
+    when(interpreter.getStatus(anyString())).thenReturn("UNKNOWN");
+    RemoteInterpreter own = mock(RemoteInterpreter.class);
+    when(own.isOpened()).thenReturn(false, true);
+    when(own.getStatus("p")).thenReturn("UNKNOWN", "FINISHED", "PENDING", "RUNNING");
+    CountDownLatch running = new CountDownLatch(1);
+    Paragraph paragraph =
+        new Paragraph("p", mock(Note.class), null) {
+          @Override
+          protected InterpreterResult jobRun() {
+            await(running);
+            return new InterpreterResult(InterpreterResult.Code.SUCCESS);
+          }
+
+          @Override
+          public void setStatus(Status status) {
+            super.setStatus(status);
+            events.add(status.name());
+            if (status == Status.RUNNING) {
+              running.countDown();
+            }
+          }
+        };
+    paragraph.setInterpreter(own);
+    events.clear();
+
+    run(paragraph);
 
     assertEquals(List.of("PENDING", "RUNNING", "FINISHED"), events);
   }
