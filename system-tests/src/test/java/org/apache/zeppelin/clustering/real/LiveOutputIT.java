@@ -102,6 +102,34 @@ public class LiveOutputIT {
     check(manager, next(manager), killing(manager));
   }
 
+  /** The server closes its connections to the process that it has lost, which fails its runs. */
+  @Test
+  public void formerOwnerDoesNotShowTheFailureOfItsRuns() throws Exception {
+    createNotes(manager);
+    try (Pages own = new Pages(manager);
+        Pages other = new Pages(next(manager))) {
+      for (int i = 0; i < notes.size(); i++) {
+        cluster.start(manager, notes.get(i), paragraphs.get(i));
+      }
+      own.awaitFirstOutput();
+      cluster.script("pause", String.valueOf(manager));
+      try {
+        Files.writeString(fault, "");
+        other.awaitOutputOfFault();
+      } finally {
+        cluster.script("resume", String.valueOf(manager));
+      }
+      cluster.await(
+          "the end of the runs on the former owner",
+          () -> cluster.log(manager),
+          log -> paragraphs.stream().allMatch(id -> log.contains(id + " finished by scheduler")));
+      cluster.awaitOnline(SERVERS);
+      own.awaitOutputOfFault();
+      Files.writeString(end, "");
+      own.checkEnd(manager);
+    }
+  }
+
   @Test
   public void managerIsDrained() throws Exception {
     int owner = next(manager);

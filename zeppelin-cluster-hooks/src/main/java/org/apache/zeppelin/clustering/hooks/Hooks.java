@@ -142,6 +142,11 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
     hooks.add(
+        Hook.forPurpose("show no paragraph of a note that this server has lost")
+            .in("socket.NotebookServer")
+            .method("broadcastParagraph")
+            .advice("SocketHooks$Changed"));
+    hooks.add(
         Hook.forPurpose("list the connected browsers while browsers connect and disconnect")
             .in("socket.ConnectionManager")
             .method(Hook.CONSTRUCTOR)

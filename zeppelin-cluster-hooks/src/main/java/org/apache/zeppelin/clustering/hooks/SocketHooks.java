@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.util.Map;
 import javax.websocket.Session;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -50,6 +51,21 @@ final class SocketHooks {
       if (cluster != null) {
         cluster.answers(message);
       }
+    }
+  }
+
+  /**
+   * The runs of a former owner end after it has lost the note, often with an error. Its browsers
+   * show the note of the next owner, where these runs go on.
+   */
+  static final class Changed {
+    private Changed() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.Argument(0) Note note) {
+      Cluster cluster = ClusterHooks.cluster();
+      // A server that claims the note again marks its former copy as removed.
+      return cluster != null && (note.isRemoved() || !cluster.notes().keepsLoaded(note.getId()));
     }
   }
 
