@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,6 +11,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -38,7 +41,7 @@ final class EntryChanges {
    */
   Entry commit(Entry before, List<Command> commands) throws StaleException {
     try {
-      return after(before, commands, Blocking.await(metadata.commit(commands)));
+      return after(before, commands, apply(before, commands));
     } catch (MetadataUnavailableException e) {
       managed.unresolved(before);
       throw e;
@@ -52,9 +55,31 @@ final class EntryChanges {
    */
   Entry commitAsManager(Entry before, Function<Entry, List<Command>> change) throws StaleException {
     List<Command> commands = change.apply(before);
-    Result result = Blocking.await(metadata.commit(commands));
+    Result result = apply(before, commands);
     Optional<Entry> own = ownChange(before, result);
     return own.isPresent() ? commitAsManager(own.get(), change) : after(before, commands, result);
+  }
+
+  /** Commits the commands. A new manager gets the mark of a warm process with the entry. */
+  private Result apply(Entry before, List<Command> commands) {
+    ProcessEntry after = valueAfter(commands).getProcess();
+    if (!after.getManagerSession().equals(before.getValue().getProcess().getManagerSession())) {
+      Optional<Command> mark = WarmProcesses.passedOn(metadata.local(), before, after);
+      if (mark.isPresent()) {
+        List<Command> both = new ArrayList<>(commands);
+        both.add(mark.get());
+        Result result = Blocking.await(metadata.commit(both));
+        // Otherwise, the process may just have been used.
+        if (result.getCode() != ResultCode.CONFLICT) {
+          return result;
+        }
+      }
+    }
+    return Blocking.await(metadata.commit(commands));
+  }
+
+  private static EntryValue valueAfter(List<Command> commands) {
+    return commands.get(commands.size() - 1).getCompareAndSet().getValue();
   }
 
   /** Deletes the entry of a process that its manager has ended. Does not wait for the commit. */
@@ -87,7 +112,7 @@ final class EntryChanges {
           result.isSetCurrent() ? result.getCurrent().getEpoch() : 0);
     }
     Entry after = before.deepCopy();
-    after.setValue(commands.get(commands.size() - 1).getCompareAndSet().getValue());
+    after.setValue(valueAfter(commands));
     after.setVersion(result.getIndex());
     after.setSession(null);
     return after;

@@ -141,7 +141,7 @@ public final class InterpreterCluster implements AutoCloseable {
             changes,
             settings,
             nanoTicker);
-    this.sharedStarts = new SingleFlight(finder);
+    this.sharedStarts = new SingleFlight(finder, starts);
     this.losses = new LossDiagnosis(metadata, verifier, lost, changes, callMillis, nanoTicker);
     this.use =
         new ProcessUse(
@@ -177,7 +177,7 @@ public final class InterpreterCluster implements AutoCloseable {
     removals = metadata.watch(removedNotes);
     servers.reportProcesses(managed::alive);
     servers.reportRuns(runs::counts);
-    checks.start();
+    checks.start(warm());
   }
 
   /** Handles the calls of other servers. */
@@ -215,6 +215,11 @@ public final class InterpreterCluster implements AutoCloseable {
     return runs;
   }
 
+  /** Processes that were started ahead of need, and that nobody has used. */
+  public WarmProcesses warm() {
+    return runs.warm();
+  }
+
   /** Stops and moves processes at the request of an administrator. */
   public ProcessControl control() {
     return control;
@@ -235,6 +240,20 @@ public final class InterpreterCluster implements AutoCloseable {
   public RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
     imports.await(request.interpreterGroupId());
     return sharedStarts.find(request, listener);
+  }
+
+  /**
+   * Starts a {@linkplain WarmProcesses warm process} on that server. Blocks until it runs.
+   *
+   * @param keepMillis time until it is expected to be used
+   * @return empty if the group has a process, or properties from a {@code %conf} paragraph
+   */
+  public Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
+      throws IOException {
+    imports.await(request.interpreterGroupId());
+    Optional<RunningProcess> process = sharedStarts.startWarm(request, server, keepMillis);
+    process.ifPresent(started -> warm().countStart());
+    return process;
   }
 
   /**

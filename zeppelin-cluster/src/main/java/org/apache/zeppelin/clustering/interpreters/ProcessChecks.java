@@ -54,7 +54,7 @@ final class ProcessChecks implements AutoCloseable {
   }
 
   /** Call before this server's session is opened. */
-  void start() {
+  void start(WarmProcesses warm) {
     servers.addListener(
         new SessionListener() {
           @Override
@@ -67,6 +67,8 @@ final class ProcessChecks implements AutoCloseable {
     repeat(succession::resolve, CHECK_MILLIS);
     repeat(succession::takeOverLost, LOST_CHECK_MILLIS);
     repeat(claims::deleteUnused, CHECK_MILLIS);
+    repeat(manager::stopAnnounced, CHECK_MILLIS);
+    repeat(warm::deleteVoid, CHECK_MILLIS);
     repeat(orphans::look, OrphanSweep.CHECK_MILLIS);
   }
 

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -215,6 +216,25 @@ final class ProcessManager {
     for (ManagedProcess process : managed.all()) {
       if (process.process().pid() == 0 && !process.process().alive()) {
         exited(process);
+      }
+    }
+  }
+
+  /**
+   * Stops the processes whose stop another server has announced for this manager, see {@link
+   * WarmProcesses#endIfUnused}. Does not block.
+   */
+  void stopAnnounced() {
+    for (ManagedProcess process : managed.all()) {
+      Entry mine = process.entry();
+      String session = mine.getValue().getProcess().getManagerSession();
+      Function<Entry, Boolean> announced =
+          now ->
+              now.getEpoch() == mine.getEpoch()
+                  && now.getValue().getProcess().getState() == ProcessState.STOPPING
+                  && now.getValue().getProcess().getManagerSession().equals(session);
+      if (!process.stopping() && metadata.local().read(mine.getKey(), announced).orElse(false)) {
+        executor.execute(() -> stop(process, "it is warm and unused"));
       }
     }
   }

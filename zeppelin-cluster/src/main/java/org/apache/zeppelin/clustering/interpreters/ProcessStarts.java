@@ -88,6 +88,33 @@ final class ProcessStarts {
     }
   }
 
+  /**
+   * Like {@link #claim}, for a {@linkplain WarmProcesses warm process}: it waits for nothing, and
+   * tries only this server.
+   *
+   * @return empty if the group has a process, or properties from a {@code %conf} paragraph
+   */
+  Optional<RunningProcess> claimWarm(GroupRequest request, String server, long keepMillis)
+      throws IOException {
+    String group = request.interpreterGroupId();
+    String session = servers.requireSession();
+    List<Command> commands = ProcessCommands.claim(request, servers.id(), session);
+    claims.begin(group);
+    try {
+      Result claim =
+          Blocking.await(
+              metadata.commit(WarmProcesses.marked(commands, group, keepMillis, session)));
+      return claim.getCode() == ResultCode.OK
+          ? Optional.of(startOn(server, request, claim.getIndex()))
+          : Optional.empty();
+    } catch (TException | IOException | RuntimeException e) {
+      claims.release(group);
+      throw new IOException(message(e), e);
+    } finally {
+      claims.end(group);
+    }
+  }
+
   private RunningProcess start(GroupRequest request, long epoch, WaitListener listener)
       throws IOException {
     try {

@@ -93,8 +93,11 @@ final class ProcessWatch implements MetadataListener {
     boolean announced =
         before.getValue().getProcess().getState() == ProcessState.RUNNING
             && after.getValue().getProcess().getState() == ProcessState.STOPPING;
-    if (announced && before.getEpoch() == after.getEpoch() && managed.get(group).isEmpty()) {
-      groups.stopping(group, after.getEpoch());
+    if (announced && before.getEpoch() == after.getEpoch()) {
+      if (managed.get(group).isEmpty()) {
+        groups.stopping(group, after.getEpoch());
+      }
+      manager.stopAnnounced();
     }
   }
 

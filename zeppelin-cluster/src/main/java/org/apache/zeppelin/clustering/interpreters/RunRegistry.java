@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RunParam;
+import org.apache.zeppelin.clustering.rpc.wire.StaleException;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
@@ -30,6 +33,7 @@ public final class RunRegistry {
   private final Peers peers;
   private final ManagedProcesses managed;
   private final ProcessUse use;
+  private final WarmProcesses warm;
   private final long callTimeoutMillis;
   private final RunDirectory directory = new RunDirectory(REMEMBERED_RUNS);
   private final ProcessRuns ofProcesses =
@@ -51,6 +55,7 @@ public final class RunRegistry {
     this.peers = peers;
     this.managed = managed;
     this.use = use;
+    this.warm = new WarmProcesses(metadata);
     this.callTimeoutMillis = callTimeoutMillis;
   }
 
@@ -96,12 +101,28 @@ public final class RunRegistry {
       managed.require(run.getProcess()).runBegins();
       // An idle process may have been stopped before the run was counted.
       ManagedProcess process = managed.require(run.getProcess());
+      requireUsable(run.getProcess());
       if (process.process().existing()) {
         sendToOthers(run);
       }
     }
     directory.started(run.getNoteId(), run.getParagraphId(), run.getServer());
     ofProcesses.started(run);
+  }
+
+  private void requireUsable(ProcessRef process) throws TException {
+    try {
+      if (!warm.use(process)) {
+        throw new StaleException(process.getInterpreterGroupId() + " is being stopped", 0);
+      }
+    } catch (MetadataException e) {
+      throw new UnavailableException(e.getMessage());
+    }
+  }
+
+  /** The processes in which nothing has run since they were started ahead of need. */
+  WarmProcesses warm() {
+    return warm;
   }
 
   /** True for a process of that epoch that an administrator started and another server manages. */

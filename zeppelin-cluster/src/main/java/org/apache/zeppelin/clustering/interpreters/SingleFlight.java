@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,15 +21,21 @@ final class SingleFlight {
   private static final Logger LOGGER = LoggerFactory.getLogger(SingleFlight.class);
 
   private final ProcessFinder finder;
+  private final ProcessStarts starts;
   private final Map<String, Flight> byGroup = new ConcurrentHashMap<>();
 
-  SingleFlight(ProcessFinder finder) {
+  SingleFlight(ProcessFinder finder, ProcessStarts starts) {
     this.finder = finder;
+    this.starts = starts;
   }
 
   RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
-    Flight mine = new Flight();
+    Flight mine = new Flight(false);
     Flight flight = byGroup.putIfAbsent(request.interpreterGroupId(), mine);
+    if (flight != null && flight.warm) {
+      flight.process.join();
+      return find(request, listener);
+    }
     if (flight != null) {
       flight.join(listener);
       return result(flight);
@@ -42,6 +49,24 @@ final class SingleFlight {
       byGroup.remove(request.interpreterGroupId(), mine);
     }
     return result(mine);
+  }
+
+  /**
+   * Starts a warm process, unless a thread searches for the process. Threads that come later search
+   * after this start, so they get its process, but never its error.
+   */
+  Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
+      throws IOException {
+    Flight mine = new Flight(true);
+    if (byGroup.putIfAbsent(request.interpreterGroupId(), mine) != null) {
+      return Optional.empty();
+    }
+    try {
+      return starts.claimWarm(request, server, keepMillis);
+    } finally {
+      byGroup.remove(request.interpreterGroupId(), mine);
+      mine.process.complete(null);
+    }
   }
 
   private static RunningProcess result(Flight flight) throws IOException {
@@ -61,7 +86,12 @@ final class SingleFlight {
   private static final class Flight {
     private final CompletableFuture<RunningProcess> process = new CompletableFuture<>();
     private final List<WaitListener> listeners = new CopyOnWriteArrayList<>();
+    private final boolean warm;
     private volatile String reason;
+
+    Flight(boolean warm) {
+      this.warm = warm;
+    }
 
     void join(WaitListener listener) {
       listeners.add(listener);

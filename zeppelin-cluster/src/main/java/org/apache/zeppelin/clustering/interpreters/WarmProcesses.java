@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The processes that were started ahead of need, and that nobody has used yet. Thread-safe.
+ *
+ * <p>Such a process has the mark {@code lock/warm/<group>}, which is created with its claim. The
+ * first use and {@link #endIfUnused} both delete the mark by a compare-and-set, so only one of them
+ * succeeds.
+ *
+ * <p>Every server registers its runs with the manager of the process, which deletes the mark first.
+ * A manager of a release without warm processes does not. The mark therefore names a manager's
+ * session, and is void under any other. A new manager passes it on only if it is valid.
+ */
+public final class WarmProcesses {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(WarmProcesses.class);
+  private static final String PREFIX = Keys.LOCK_PREFIX + "warm/";
+
+  private final Metadata metadata;
+  private final LongAdder started = new LongAdder();
+  private final LongAdder used = new LongAdder();
+
+  WarmProcesses(Metadata metadata) {
+    this.metadata = metadata;
+  }
+
+  /** True if the process of this entry is warm and unused. It may still be starting. */
+  public static boolean isUnused(MetadataView view, Entry process) {
+    return mark(view, process).isPresent();
+  }
+
+  /** The time from the start of a warm process until it is expected to be used; otherwise 0. */
+  public static long keepMillis(MetadataView view, Entry process) {
+    return mark(view, process)
+        .map(m -> Long.parseLong(m.getValue().getLock().getOwner()))
+        .orElse(0L);
+  }
+
+  /** The entries of all warm and unused processes, including those that are starting. */
+  public static List<Entry> unused(MetadataView view) {
+    return view.versions(PREFIX).keySet().stream()
+        .sorted()
+        .flatMap(group -> view.get(ProcessCommands.key(group)).stream())
+        .filter(process -> isUnused(view, process))
+        .collect(Collectors.toList());
+  }
+
+  private static Optional<Entry> mark(MetadataView view, Entry entry) {
+    ProcessEntry process = entry.getValue().getProcess();
+    return view.get(PREFIX + process.getInterpreterGroupId())
+        .filter(mark -> mark.getEpoch() == entry.getEpoch())
+        .filter(mark -> sessionOf(mark).equals(process.getManagerSession()));
+  }
+
+  private static String sessionOf(Entry mark) {
+    return mark.getValue().getLock().getOwnerSession();
+  }
+
+  /** Adds the mark to the claim of a process. Both get the same epoch. */
+  static List<Command> marked(List<Command> claim, String group, long keepMillis, String session) {
+    List<Command> commands = new ArrayList<>(claim);
+    commands.add(EntryCommands.requireAbsent(Keys.conf(group)));
+    commands.add(EntryCommands.remove(PREFIX + group));
+    commands.add(EntryCommands.set(PREFIX + group, 0, value(Long.toString(keepMillis), session)));
+    return commands;
+  }
+
+  /** The command that passes the mark on to the next manager; empty if there is no valid mark. */
+  static Optional<Command> passedOn(MetadataView view, Entry before, ProcessEntry after) {
+    return mark(view, before)
+        .map(
+            mark ->
+                EntryCommands.set(
+                    mark.getKey(),
+                    mark.getVersion(),
+                    value(mark.getValue().getLock().getOwner(), after.getManagerSession())));
+  }
+
+  private static EntryValue value(String keepMillis, String session) {
+    return EntryValue.lock(new LockEntry(keepMillis, session));
+  }
+
+  /**
+   * Call before anything by which a user can leave state in the process. Blocks for a commit at the
+   * first use of a warm process; otherwise it only reads the local view. That view must have had
+   * the entry of the process.
+   *
+   * @return false if the process is being stopped, and must not be used
+   */
+  public boolean use(ProcessRef process) {
+    String group = process.getInterpreterGroupId();
+    MetadataView view = metadata.local();
+    Optional<Entry> mark = view.get(PREFIX + group);
+    while (mark.filter(m -> m.getEpoch() == process.getEpoch()).isPresent()) {
+      if (commit(List.of(EntryCommands.remove(PREFIX + group, mark.get().getVersion())))) {
+        LOGGER.info("Warm process used group={} epoch={}", group, process.getEpoch());
+        used.increment();
+        return true;
+      }
+      mark = Blocking.await(metadata.get(PREFIX + group));
+      view = metadata.local();
+    }
+    return !view.read(
+            ProcessCommands.key(group),
+            entry ->
+                entry.getEpoch() == process.getEpoch()
+                    && entry.getValue().getProcess().getState() == ProcessState.STOPPING)
+        .orElse(false);
+  }
+
+  /**
+   * Has a running process stopped, if it is still warm and unused. Any server may call. Blocks for
+   * a commit, but not until the process has ended. A run that comes too late gets the next process.
+   *
+   * @param why for the log
+   * @return false if it has been used, is still starting, has ended, or has no manager now
+   */
+  public boolean endIfUnused(ProcessRef process, String why) {
+    String key = ProcessCommands.key(process.getInterpreterGroupId());
+    while (true) {
+      Optional<Entry> entry =
+          Blocking.await(metadata.get(key))
+              .filter(e -> e.getEpoch() == process.getEpoch())
+              .filter(e -> e.getValue().getProcess().getState() == ProcessState.RUNNING);
+      MetadataView view = metadata.local();
+      Optional<Entry> mark =
+          entry.flatMap(e -> mark(view, e)).filter(m -> view.session(sessionOf(m)).isPresent());
+      if (mark.isEmpty()) {
+        return false;
+      }
+      List<Command> commands =
+          new ArrayList<>(ProcessCommands.stopping(entry.get(), sessionOf(mark.get())));
+      commands.add(EntryCommands.remove(mark.get().getKey(), mark.get().getVersion()));
+      if (commit(commands)) {
+        LOGGER.info("Ending unused warm process entry={}: {}", key, why);
+        return true;
+      }
+    }
+  }
+
+  private boolean commit(List<Command> commands) {
+    return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
+  }
+
+  /** Deletes the void marks of this server, and those of lost servers. Does not block. */
+  void deleteVoid() {
+    MetadataView view = metadata.local();
+    for (Entry mark : view.list(PREFIX)) {
+      String group = mark.getKey().substring(PREFIX.length());
+      boolean valid =
+          view.get(ProcessCommands.key(group)).filter(p -> isUnused(view, p)).isPresent();
+      boolean mine =
+          view.session(sessionOf(mark))
+              .map(s -> s.getOwner().equals(metadata.serverId()))
+              .orElse(true);
+      if (!valid && mine) {
+        // If this commit fails, the next call repeats it.
+        metadata.commit(List.of(EntryCommands.remove(mark.getKey(), mark.getVersion())));
+      }
+    }
+  }
+
+  void countStart() {
+    started.increment();
+  }
+
+  /** Number of warm processes whose start this server has requested. */
+  public long started() {
+    return started.sum();
+  }
+
+  /** Number of warm processes whose first use this server has recorded. */
+  public long used() {
+    return used.sum();
+  }
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.junit.Test;
+
+/** Tests the mark of processes that are warm and unused. */
+public class WarmProcessesTest extends ProcessServers {
+
+  private static final GroupRequest REQUEST =
+      new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
+
+  private InterpreterCluster cluster(int node) {
+    return nodes.get(node).cluster;
+  }
+
+  /** Server 0 has server 1 start the process. Server 2 has read its entry. */
+  private RunningProcess warm() throws Exception {
+    RunningProcess process = cluster(0).startWarm(REQUEST, nodes.get(1).id, 7).orElseThrow();
+    assertEquals(1, unused());
+    return process;
+  }
+
+  private List<Entry> marks() {
+    return Blocking.await(nodes.get(2).metadata.list("lock/warm/"));
+  }
+
+  private int unused() {
+    marks();
+    return WarmProcesses.unused(nodes.get(2).metadata.local()).size();
+  }
+
+  private void ended() throws Exception {
+    TestNodes.await(
+        "the end of the process",
+        () -> Blocking.await(nodes.get(2).metadata.get(ProcessCommands.key(GROUP))).isEmpty());
+    assertEquals(List.of(), world.alive());
+    TestNodes.await("no mark is left", () -> marks().isEmpty());
+  }
+
+  /** The runs only register at the manager, as those of a release without warm processes do. */
+  private boolean run(RunningProcess process) {
+    try {
+      cluster(2).runs().started(process, "note", "paragraph", "user");
+      cluster(2).runs().ended();
+      return true;
+    } catch (IOException e) {
+      assertTrue(e.getMessage(), e.getMessage().contains("has ended"));
+      return false;
+    }
+  }
+
+  @Test
+  public void aProcessIsEitherUsedOrEnded() throws Exception {
+    RunningProcess unused = warm();
+    assertEquals(Optional.empty(), cluster(2).startWarm(REQUEST, nodes.get(2).id, 7));
+    assertTrue(cluster(0).warm().endIfUnused(unused.ref(), "test"));
+    assertFalse(run(unused));
+    ended();
+
+    RunningProcess used = warm();
+    assertTrue(run(used));
+    assertEquals(0, unused());
+    assertFalse(cluster(0).warm().endIfUnused(used.ref(), "test"));
+    assertEquals(used.epoch(), find(0).epoch());
+    assertEquals(2, cluster(0).warm().started());
+    assertEquals(1, cluster(1).warm().used());
+    cluster(0).stop(GROUP);
+    ended();
+
+    for (int round = 0; round < 3; round++) {
+      RunningProcess process = warm();
+      CompletableFuture<Boolean> end =
+          CompletableFuture.supplyAsync(() -> cluster(0).warm().endIfUnused(process.ref(), "test"));
+      assertNotEquals(run(process), end.get());
+      cluster(0).stop(GROUP);
+      ended();
+    }
+  }
+
+  @Test
+  public void onlyAManagerThatKnowsTheMarkPassesItOn() throws Exception {
+    world.failOn(nodes.get(0).id, "no such file");
+    assertThrows(IOException.class, () -> cluster(0).startWarm(REQUEST, nodes.get(0).id, 7));
+    RunningProcess process = warm();
+    cluster(0).control().move(GROUP, nodes.get(2).id);
+    assertEquals(1, unused());
+
+    Entry entry = Blocking.await(nodes.get(0).metadata.get(ProcessCommands.key(GROUP))).get();
+    assertEquals(7, WarmProcesses.keepMillis(nodes.get(0).metadata.local(), entry));
+    String session = nodes.get(0).servers.requireSession();
+    Blocking.await(
+        nodes.get(0).metadata.commit(ProcessCommands.managedBy(entry, nodes.get(0).id, session)));
+    assertEquals(0, unused());
+    assertFalse(cluster(1).warm().endIfUnused(process.ref(), "test"));
+    TestNodes.await("no mark is left", () -> marks().isEmpty());
+  }
+}
