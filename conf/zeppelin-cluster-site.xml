@@ -241,6 +241,30 @@
       user. 0: no limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.warm</name>
+    <value>true</value>
+    <description>Whether this server starts interpreters before they are needed. An interpreter
+      setting can have a property with the same name.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.warm.memory.fraction</name>
+    <value>0.25</value>
+    <description>Part of a machine's memory, from 0 to 1, that unused warm processes may
+      have.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.warm.lead.ms</name>
+    <value>90000</value>
+    <description>How long, in milliseconds, before a scheduled run its processes are warmed. 0:
+      never.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.warm.timeout.ms</name>
+    <value>300000</value>
+    <description>How long, in milliseconds, a warm process may take to open its interpreters and
+      run its warm-up code. Then it is ended.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.placement.wait.ms</name>
     <value>600000</value>
     <description>How long, in milliseconds, a start waits for a server with free capacity before it

@@ -33,9 +33,12 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /**
    * Settings of all test servers, from {@code -Dcluster.settings=NAME=VALUE,...}. Those of a test
-   * have precedence.
+   * have precedence. Tests count processes, so none is warmed. Benchmarks do not set the property.
    */
-  private static final String SETTINGS = System.getProperty("cluster.settings", "");
+  private static final String SETTINGS =
+      System.getProperties().containsKey("cluster.settings")
+          ? "zeppelin.cluster.warm=false," + System.getProperty("cluster.settings")
+          : "";
 
   /**
    * JVM options for test servers and their processes. They spend most of their time starting, which

@@ -13,7 +13,10 @@ final class Stage implements AutoCloseable {
 
   /** Many steps need the scheduler or the job manager, which are off by default. */
   private static final List<String> SETTINGS =
-      List.of("zeppelin.notebook.cron.enable=true", "zeppelin.jobmanager.enable=true");
+      List.of(
+          "zeppelin.notebook.cron.enable=true",
+          "zeppelin.jobmanager.enable=true",
+          "zeppelin.cluster.warm=true");
 
   private final RealCluster cluster;
   private final int servers;

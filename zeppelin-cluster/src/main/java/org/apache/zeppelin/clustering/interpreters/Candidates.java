@@ -66,10 +66,15 @@ final class Candidates {
             - (here.filter(claim -> claim.getUserName().equals(user)).isPresent() ? 1 : 0);
     int young = Math.max(0, managed - server.processes());
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
+    // A real start does not wait for a warm-up, which has begun below the threshold.
+    long cpu =
+        WarmUps.occupies(now, server.host())
+            ? Math.min(load.getCpuUsed(), load.getCpuCapacity() / 2)
+            : load.getCpuUsed();
     return Candidate.named(server.id())
         // A server that has not reported its load yet may be full.
         .state(server.load().isPresent() ? server.state() : ServerState.OFFLINE)
-        .cpu(load.getCpuCapacity(), load.getCpuUsed())
+        .cpu(load.getCpuCapacity(), cpu)
         .memory(load.getMemoryCapacity(), load.getMemoryUsed())
         .processes(managed, young, ofUser)
         .labels(Set.copyOf(server.labels()))

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +40,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessDirectory processes;
   private final ProcessMetrics metrics;
   private final PendingConf conf;
+  private final Placement placement;
   private final ManagedProcesses managed;
   private final ProcessManager manager;
   private final OlderProcesses older;
@@ -86,6 +88,7 @@ public final class InterpreterCluster implements AutoCloseable {
     KeyChanges changes = new KeyChanges();
     this.processes = new ProcessDirectory(metadata, peers, id);
     this.conf = new PendingConf(metadata, servers);
+    this.placement = placement;
 
     // Processes that this server manages.
     this.metrics = new ProcessMetrics(nanoTicker);
@@ -218,6 +221,19 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Processes that were started ahead of need, and that nobody has used. */
   public WarmProcesses warm() {
     return runs.warm();
+  }
+
+  /** The warm-ups on all machines. */
+  public WarmUps warmUps() {
+    return new WarmUps(metadata, servers);
+  }
+
+  /** The servers that could start the process now, the best first. Blocks, but does not wait. */
+  public List<String> serversWithRoom(GroupRequest request) {
+    Candidates candidates = new Candidates(servers);
+    return placement
+        .decide(candidates.request(request), candidates.present(request, Set.of()))
+        .servers();
   }
 
   /** Stops and moves processes at the request of an administrator. */

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
@@ -40,6 +41,10 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
+import org.apache.zeppelin.clustering.zeppelin.warm.WarmNotes;
+import org.apache.zeppelin.clustering.zeppelin.warm.WarmUp;
+import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
@@ -71,6 +76,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final BackupSaves backupSaves;
   private final MemberAccess access;
   private final ScheduledNotes cron;
+  private final Warming warming;
   private final JobPages jobs;
   private final SearchPages search;
   private final RunCounts runCounts;
@@ -188,6 +194,30 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.backupSaves =
         new BackupSaves(
             services.metadata(), peers, delayedSaves, settings.notes(), services.release());
+    this.warming =
+        new Warming(
+            services,
+            interpreters.cluster(),
+            new Forecast(
+                notebook.getInterpreterSettingManager(),
+                settings.zeppelin(),
+                interpreters.next(),
+                interpreters.settings()::version),
+            new WarmUp(
+                interpreters.cluster(),
+                new ProcessLinks(notebook.getInterpreterSettingManager(), services.connector()),
+                zeppelin,
+                gateways.access().credentials(),
+                settings.warm().timeoutMillis()),
+            new WarmNotes(
+                zeppelin,
+                settings.zeppelin(),
+                known,
+                storage,
+                openNotes.owners(),
+                this::notebookServer),
+            noteRuns,
+            logins::roles);
     this.messages =
         new MessageRouter(
             settings.zeppelin(),
@@ -198,7 +228,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             subscriptions,
             saves,
             gateways.audit().messages(),
-            interpreters.live()::opened);
+            socket -> {
+              interpreters.live().opened(socket);
+              warming.opened(socket);
+            });
     this.access =
         new MemberAccess(
             services,
@@ -281,6 +314,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     noteRuns.coordinator().start();
     search.start();
     draining.start();
+    warming.start();
     services
         .service()
         .serve(interpreters.cluster().rpc(), openNotes.rpc(), cron.rpc(), jobs, search);
@@ -334,6 +368,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   void close() {
+    warming.close();
     draining.close();
     openNotes.leave();
     // For the notes that were not released in time.
@@ -437,6 +472,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   ScheduledNotes cron() {
     return cron;
+  }
+
+  Warming warming() {
+    return warming;
   }
 
   RunCounts runCounts() {

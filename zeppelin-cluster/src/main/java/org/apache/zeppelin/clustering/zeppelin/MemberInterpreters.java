@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
+import org.apache.zeppelin.clustering.zeppelin.warm.Replacement;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
@@ -64,6 +65,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final InterpreterProcessProvider provider;
   private final UnsentRuns unsent;
   private final ConfParagraphs conf;
+  private final Replacement replacement;
   private final InterpreterCloser closer;
   private final NextProcess next;
   private final ProcessLogs logs;
@@ -170,6 +172,8 @@ final class MemberInterpreters implements AutoCloseable {
             gateways.paragraph(),
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
     this.conf = new ConfParagraphs(cluster);
+    this.replacement =
+        new Replacement(services.metadata(), cluster, groups, configured.warm().on());
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
@@ -236,6 +240,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   ConfParagraphs conf() {
     return conf;
+  }
+
+  Replacement replacement() {
+    return replacement;
   }
 
   InterpreterCloser closer() {

@@ -87,6 +87,14 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public Runnable submits(Paragraph submitted, String interpreterGroupId) {
+    if (interpreterGroupId == null) {
+      member.get().interpreters().replacement().before(submitted);
+    }
+    return () -> {};
+  }
+
+  @Override
   public void begins(Paragraph running) {
     paragraph.begin(running);
   }
@@ -114,6 +122,7 @@ final class ParagraphRuns implements ClusterRuns {
       throws InterpreterException {
     requireOwner();
     member.get().cron().begins(context);
+    member.get().warming().runs(paragraph.running(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
       member.get().noteRuns().sends(paragraph.running(), paragraph.process().orElse(null));

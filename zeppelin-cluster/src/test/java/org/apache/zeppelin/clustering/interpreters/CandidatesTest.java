@@ -16,9 +16,11 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -76,6 +78,23 @@ public class CandidatesTest {
     assertEquals(List.of("a 2 1", "b 1 0"), counts());
     claimed("b", "bob");
     assertEquals("claim of another user", List.of("a 3 2", "b 0 0"), counts());
+  }
+
+  @Test
+  public void theLoadOfAWarmUpDoesNotMakeAStartWait() {
+    ServerView busy = mock(ServerView.class);
+    when(busy.id()).thenReturn("a");
+    when(busy.host()).thenReturn("host");
+    when(busy.state()).thenReturn(ServerState.ONLINE);
+    when(busy.weight()).thenReturn(1.0);
+    when(busy.load()).thenReturn(Optional.of(new Load(1_000, 1_000, 0, 0)));
+    ClusterView view = servers.view();
+    when(view.servers()).thenReturn(List.of(busy));
+    GroupRequest request =
+        new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
+    assertEquals(1, candidates.present(request, Set.of()).get(0).cpu(), 0);
+    when(metadata.get("lock/warming/host")).thenReturn(Optional.of(new Entry()));
+    assertEquals(0.5, candidates.present(request, Set.of()).get(0).cpu(), 0);
   }
 
   @Test

@@ -13,11 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Tests the mark of processes that are warm and unused. */
+@Category(Slow.class)
 public class WarmProcessesTest extends ProcessServers {
 
   private static final GroupRequest REQUEST =
@@ -89,6 +94,39 @@ public class WarmProcessesTest extends ProcessServers {
       cluster(0).stop(GROUP);
       ended();
     }
+  }
+
+  /** Returns the search of a run that has arrived at server 0 while it starts a warm process. */
+  private FutureTask<RunningProcess> runDuringTheStart(Runnable then) {
+    FutureTask<RunningProcess> run = new FutureTask<>(() -> find(0));
+    world.beforeStart(
+        () -> {
+          world.beforeStart(() -> {});
+          Thread thread = DaemonThreads.start("run", run);
+          while (thread.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+          }
+          then.run();
+        });
+    return run;
+  }
+
+  @Test
+  public void aRunSharesAWarmStartButNotItsFailure() throws Exception {
+    FutureTask<RunningProcess> run = runDuringTheStart(() -> {});
+    RunningProcess process = cluster(0).startWarm(REQUEST, nodes.get(0).id, 0).orElseThrow();
+    assertEquals(process.epoch(), run.get().epoch());
+    cluster(0).stop(GROUP);
+    ended();
+
+    run =
+        runDuringTheStart(
+            () -> {
+              throw new IllegalStateException("no memory");
+            });
+    assertThrows(IOException.class, () -> cluster(0).startWarm(REQUEST, nodes.get(0).id, 0));
+    assertTrue(run.get().epoch() > process.epoch());
+    assertEquals(0, unused());
   }
 
   @Test

@@ -29,6 +29,11 @@ public final class ZeppelinCredentials implements LocalCredentials {
     credentials = made;
   }
 
+  /** The credentials that Zeppelin gives to a paragraph of the user. */
+  public UserCredentials of(String user) throws IOException {
+    return credentials.getUserCredentials(user);
+  }
+
   /**
    * Returns true while the calling thread copies committed credentials into Zeppelin. Zeppelin then
    * executes the change itself.

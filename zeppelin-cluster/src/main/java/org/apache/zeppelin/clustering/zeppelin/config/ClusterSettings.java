@@ -21,6 +21,8 @@ import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.storage.MirrorSettings;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.warm.WarmRules;
+import org.apache.zeppelin.clustering.warm.WarmSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.SiteSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
@@ -68,6 +70,7 @@ public final class ClusterSettings {
   private final ServerSettings serverSettings;
   private final MetadataSettings metadata;
   private final PlacementSettings placement;
+  private final WarmSettings warm;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
   private final boolean keepOnStop;
@@ -121,6 +124,12 @@ public final class ClusterSettings {
     this.webhook = WebhookReader.read(reader, Path.of(home));
     this.formerCheckMillis = reader.number("zeppelin.cluster.notes.former.check.ms", 60_000, 100);
     this.placement = PlacementReader.read(reader);
+    this.warm =
+        new WarmSettings(
+            reader.flag(WarmRules.WARM, true),
+            reader.fraction("zeppelin.cluster.warm.memory.fraction", 0.25),
+            reader.number("zeppelin.cluster.warm.lead.ms", 90_000, 0),
+            reader.number("zeppelin.cluster.warm.timeout.ms", 300_000, 1_000));
     this.interpreters =
         new InterpreterSettings(
             reader.number("zeppelin.cluster.start.timeout.ms", 660_000, 1_000),
@@ -286,6 +295,10 @@ public final class ClusterSettings {
 
   public PlacementSettings placement() {
     return placement;
+  }
+
+  public WarmSettings warm() {
+    return warm;
   }
 
   public InterpreterSettings interpreters() {

@@ -49,7 +49,11 @@ final class SettingReader {
 
   /** The default is false. */
   boolean flag(String name) {
-    String value = text(name, "false");
+    return flag(name, false);
+  }
+
+  boolean flag(String name, boolean otherwise) {
+    String value = text(name, String.valueOf(otherwise));
     if (!value.equals("true") && !value.equals("false")) {
       throw wrong(name, value, "true or false");
     }

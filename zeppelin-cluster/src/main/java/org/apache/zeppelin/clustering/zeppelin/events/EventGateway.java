@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.audit.AuditLog;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.EventRelay;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.WarmUps;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGuard.Verdict;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
@@ -118,6 +119,9 @@ public final class EventGateway {
   public Object[] forward(String method, Object[] arguments) throws TException {
     Relayed relay = relayed.get();
     Optional<EventAddress> address = EventAddress.of(method, arguments);
+    if (address.filter(a -> a.noteId().equals(WarmUps.RUN)).isPresent()) {
+      return new Object[] {null};
+    }
     if (relay != null && relay.unchecked.isEmpty()) {
       return handle(method, arguments, address);
     }

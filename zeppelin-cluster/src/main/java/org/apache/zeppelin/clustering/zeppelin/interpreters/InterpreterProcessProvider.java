@@ -198,6 +198,7 @@ public final class InterpreterProcessProvider {
     if (place.isEmpty() || place.get().zeppelins() != process) {
       return false;
     }
+    use(place.get().process());
     cluster
         .conf()
         .ofSession(place.get().process().interpreterGroupId(), sessionId)
@@ -211,6 +212,19 @@ public final class InterpreterProcessProvider {
             strings(properties));
     cluster.createInterpreter(place.get().process(), param);
     return true;
+  }
+
+  /** Zeppelin creates interpreters only for a run or a completion. Both end a warm-up. */
+  private void use(RunningProcess process) throws IOException {
+    try {
+      if (!cluster.warm().use(process.ref())) {
+        throw new IOException(
+            "The interpreter process " + process + " has ended. Run the paragraph again.");
+      }
+    } catch (MetadataException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    cluster.warmUps().await(process.interpreterGroupId(), paragraph::cancelled);
   }
 
   /** The process behind Zeppelin's object. This server may have removed its group since. */

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Properties;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -54,19 +55,32 @@ public final class NextProcess {
       throw new IOException(
           "the process is older than the cluster, so its user is not known. The next run starts it");
     }
+    GroupRequest request = request(setting, group, former.getUserName(), former.getNoteId());
+    return cluster.find(request, obstacle -> {});
+  }
+
+  /**
+   * Describes a process with the present properties of the setting.
+   *
+   * @throws IOException if this server cannot apply the setting
+   */
+  public GroupRequest request(InterpreterSetting setting, String group, String user, String noteId)
+      throws IOException {
     // Before the properties: a change in between makes the start fail instead of being ignored.
     long version = versions.of(setting.getId(), 0);
     Properties properties = setting.getJavaProperties();
-    GroupRequest request =
-        new GroupRequest(
-            group,
-            setting.getId(),
-            setting.getName(),
-            former.getUserName(),
-            former.getNoteId(),
-            InterpreterProcessProvider.strings(properties),
-            InterpreterProcessProvider.labels(properties),
-            version);
-    return cluster.find(request, obstacle -> {});
+    return new GroupRequest(
+        group,
+        setting.getId(),
+        setting.getName(),
+        user,
+        noteId,
+        InterpreterProcessProvider.strings(properties),
+        InterpreterProcessProvider.labels(properties),
+        version);
+  }
+
+  public static Map<String, String> properties(InterpreterSetting setting) {
+    return InterpreterProcessProvider.strings(setting.getJavaProperties());
   }
 }

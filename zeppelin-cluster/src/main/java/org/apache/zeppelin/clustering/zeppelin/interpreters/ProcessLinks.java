@@ -2,9 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
+import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 
 /** Creates the objects through which this server manages processes that it did not start. */
 @TouchesZeppelin("manage a process that this server did not start")
@@ -27,6 +32,25 @@ public final class ProcessLinks {
   /** True when calls to a process on that host go over TLS through a server there. */
   boolean throughServers(String processHost) {
     return connector.filter(c -> c.handles(processHost)).isPresent();
+  }
+
+  /**
+   * Calls the process over a connection of its own.
+   *
+   * @param disconnect closes Zeppelin's connections to a process
+   */
+  public <R> R call(
+      RunningProcess process,
+      RemoteFunction<R, Client> function,
+      Consumer<RemoteInterpreterProcess> disconnect) {
+    String group = process.interpreterGroupId();
+    UnownedProcess link = to(group, group, process.host(), process.port(), false);
+    try {
+      return link.callRemoteFunction(function);
+    } finally {
+      disconnect.accept(link);
+      link.hangUp();
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -323,7 +324,24 @@ public final class ZeppelinRuns implements LocalRuns {
             + " was due");
   }
 
-  private static AuthenticationInfo userOfSchedule(Note note) {
+  /** The start time in the names of the warm processes for the run that is due at that time. */
+  public String startTime(long dueMillis) {
+    ZoneId zone = services.servers().scheduleZone().present().toZoneId();
+    return START_TIME.format(Instant.ofEpochMilli(dueMillis).atZone(zone));
+  }
+
+  private String startTime(Run run) {
+    if (run.trigger() == Run.Trigger.SCHEDULE) {
+      String due = startTime(run.dueMillis());
+      if (services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet().stream()
+          .anyMatch(group -> group.endsWith("-isolated-" + run.noteId() + "-" + due))) {
+        return due;
+      }
+    }
+    return START_TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+  }
+
+  public static AuthenticationInfo userOfSchedule(Note note) {
     String name = (String) note.getConfig().get("cronExecutingUser");
     String names = (String) note.getConfig().get("cronExecutingRoles");
     return new AuthenticationInfo(
@@ -334,7 +352,7 @@ public final class ZeppelinRuns implements LocalRuns {
       Note note, Run run, AuthenticationInfo user, boolean isolated, Map<String, Object> given)
       throws IOException {
     RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
-    setup.startTime = START_TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+    setup.startTime = startTime(run);
     setup.permitted = run.trigger() != Run.Trigger.SCHEDULE || mayRun(note.getId(), user);
     ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, isolated);
     RunSetup.Parameters parameters = new RunSetup.Parameters(given == null ? Map.of() : given);
@@ -452,7 +470,7 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /** By index, because the type of Zeppelin's list differs between releases. */
-  static List<Paragraph> paragraphs(Note note) {
+  public static List<Paragraph> paragraphs(Note note) {
     List<Paragraph> paragraphs = new ArrayList<>();
     for (int i = 0; i < note.getParagraphCount(); i++) {
       paragraphs.add(note.getParagraph(i));

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests interpreters that are started before they are needed. Each case has its own setting. */
+public class WarmIT {
+
+  @ClassRule public static final TemporaryFolder FILES = new TemporaryFolder();
+
+  private static final int SERVERS = 2;
+  private static final String WARM = "Process is warm group=";
+  private static final String USED = "Warm process used group=";
+
+  private static RealCluster cluster;
+  private static RealCluster ann;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    Path shiro = FILES.newFile("shiro.ini").toPath();
+    Files.writeString(
+        shiro,
+        "[users]\nann = spring, admin\nbob = autumn\ncat = winter\n"
+            + Files.readString(Balancer.conf("shiro-cluster.ini"))
+            + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
+    cluster =
+        RealCluster.up(
+            FILES.newFolder().toPath(),
+            SERVERS,
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.cluster.warm=true",
+            "--set",
+            "zeppelin.cluster.warm.lead.ms=10000",
+            // The result must not depend on the size of the machine.
+            "--set",
+            "zeppelin.cluster.warm.memory.fraction=1",
+            "--set",
+            "zeppelin.server.allowed.origins=*",
+            "--set",
+            "zeppelin.notebook.cron.enable=true");
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    ann.awaitOnline(SERVERS);
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  /** Creates a setting of the sample interpreter, with properties as names and values. */
+  private static void setting(String name, String perUser, String perNote, String... properties)
+      throws Exception {
+    JsonObject setting = ann.setting(1, "sample");
+    setting.remove("id");
+    setting.addProperty("name", name);
+    setting.getAsJsonObject("option").addProperty("perUser", perUser);
+    setting.getAsJsonObject("option").addProperty("perNote", perNote);
+    RealCluster.setProperty(setting, "zeppelin.cluster.warm", "true");
+    for (int i = 0; i < properties.length; i += 2) {
+      RealCluster.setProperty(setting, properties[i], properties[i + 1]);
+    }
+    ann.post(1, "/interpreter/setting", setting);
+    ann.await("the setting on the other server", () -> ann.setting(2, name), Objects::nonNull);
+  }
+
+  private static long logged(String text) throws IOException {
+    return (cluster.log(1) + cluster.log(2)).lines().filter(line -> line.contains(text)).count();
+  }
+
+  private static void awaitLogged(String text, long times) throws Exception {
+    cluster.await("'" + text + "' in the logs", () -> logged(text), count -> count >= times);
+  }
+
+  private static List<JsonObject> processes(String setting)
+      throws IOException, InterruptedException {
+    return ann.processes(1).stream()
+        .filter(process -> process.get("setting").getAsString().equals(setting))
+        .collect(Collectors.toList());
+  }
+
+  private static String pid(String setting) throws Exception {
+    return ann.process(1, setting).get("pid").getAsString();
+  }
+
+  private static RealCluster.Outcome run(RealCluster user, String noteId, String text)
+      throws Exception {
+    return user.run(2, noteId, user.paragraph(2, noteId, text));
+  }
+
+  @Test
+  public void aProcessIsReadyForTheUserWhoOpensANoteAndAtTheNextLogin() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    setting(
+        "own",
+        "isolated",
+        "scoped",
+        "zeppelin.SampleInterpreter.precode",
+        "append " + ran + " precode of #{user}",
+        "zeppelin.cluster.warm.code",
+        "echo invisible\nappend " + ran + " warm-up");
+    String noteId = ann.note(1, "own", "%own append " + ran + " paragraph");
+    List<String> both = List.of("ann", "cat");
+    ann.put(
+        1,
+        "/notebook/" + noteId + "/permissions",
+        Map.of("owners", both, "writers", both, "runners", both, "readers", List.of("bob")));
+    String configured = ann.note(1, "configured", "%own echo a", "%own.conf\nsize 2");
+    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
+    RealCluster cat = cluster.as(SERVERS, "cat", "winter");
+    JsonElement before = ann.get(1, "/notebook/" + noteId);
+    try (Browser reader = Browser.open(bob, 1, noteId);
+        Browser ofConf = Browser.open(ann, 1, configured);
+        Browser runner = Browser.open(cat, 2, noteId)) {
+      // Wishes are fulfilled in their order, so those of ann and bob would be first.
+      awaitLogged(WARM + "own-cat ", 1);
+      assertEquals(1, processes("own").size());
+      assertEquals(before, ann.get(1, "/notebook/" + noteId));
+      for (Browser browser : List.of(reader, ofConf, runner)) {
+        assertFalse(browser.messages().toString().contains("invisible"));
+      }
+    }
+    assertEquals(pid("own"), run(cat, noteId, "%own pid").success());
+    assertEquals(List.of("precode of cat", "warm-up"), Files.readAllLines(ran));
+    assertEquals(1, logged(USED + "own-cat "));
+    assertEquals(0, logged("warm_up"));
+
+    ann.put(1, "/interpreter/setting/restart/own", null);
+    cluster.as(1, "cat", "winter");
+    awaitLogged(WARM + "own-cat ", 2);
+    assertEquals(pid("own"), run(cat, noteId, "%own pid").success());
+    assertEquals(4, Files.readAllLines(ran).size());
+  }
+
+  @Test
+  public void aParagraphStopsTheWarmUpAndGetsItsProcess() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    String endless = "append " + ran + " begun\nsleep 600000";
+    setting("slow", "shared", "shared", "zeppelin.cluster.warm.code", endless);
+    String noteId = ann.note(1, "slow", "%slow echo a");
+    try (Browser browser = Browser.open(ann, 1, noteId)) {
+      cluster.await("the warm-up", () -> Files.readAllLines(ran), lines -> !lines.isEmpty());
+      assertEquals(pid("slow"), run(ann, noteId, "%slow sleep 500\npid").success());
+      awaitLogged("Warm-up stopped group=slow-shared_process", 1);
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+  }
+
+  @Test
+  public void anUnusedProcessIsReplacedForAChangedSettingAndForAConfParagraph() throws Exception {
+    setting("changed", "shared", "shared");
+    String other = ann.note(1, "other", "%changed.conf\nsize 3");
+    try (Browser browser = Browser.open(ann, 2, ann.note(1, "changed", "%changed echo a"))) {
+      awaitLogged(WARM + "changed-shared_process", 1);
+      ann.changeSetting(1, "changed", setting -> RealCluster.setProperty(setting, "size", "2"));
+      awaitLogged(WARM + "changed-shared_process", 2);
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+    String warm = pid("changed");
+    ann.run(1, other, ann.paragraphIds(1, other).get(0)).success();
+    assertEquals("3", run(ann, other, "%changed property size").success());
+    assertNotEquals(warm, pid("changed"));
+    assertEquals("ERROR", run(ann, other, "%changed.conf\nsize 4").code);
+  }
+
+  @Test
+  public void aFailureIsNotShownAndNotRepeated() throws Exception {
+    setting("broken", "shared", "shared", "sample.fail.open", "no licence");
+    String noteId = ann.note(1, "broken", "%broken echo a", "%md text");
+    try (Browser browser = Browser.open(ann, 1, noteId)) {
+      awaitLogged("Process not warmed group=broken-shared_process", 1);
+      awaitLogged(WARM + "md-shared_process", 1);
+      cluster.await("the end of the process", () -> processes("broken"), List::isEmpty);
+      ann.put(1, "/interpreter/setting/restart/md", null);
+      browser.open(noteId);
+      awaitLogged(WARM + "md-shared_process", 2);
+      assertEquals(1, logged("Process not warmed group=broken-shared_process"));
+      assertFalse(browser.messages().toString().contains("no licence"));
+    }
+    assertTrue(run(ann, noteId, "%broken echo a").text.contains("no licence"));
+  }
+
+  @Test
+  public void processesAreReadyForAScheduledRunAndAtASetTime() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    setting("timed", "shared", "shared");
+    String noteId = ann.note(1, "timed", "%timed append " + ran + " done");
+    String cron =
+        LocalDateTime.now(ZoneId.systemDefault())
+            .plusSeconds(9)
+            .format(DateTimeFormatter.ofPattern("s m H d M '?' yyyy"));
+    ann.post(1, "/notebook/cron/" + noteId, Map.of("cron", cron, "releaseResource", false));
+    awaitLogged(USED + "timed-isolated-" + noteId, 1);
+    cluster.await("the run", () -> Files.readAllLines(ran), List.of("done")::equals);
+    cluster.await("the end of its process", () -> processes("timed"), List::isEmpty);
+
+    ann.changeSetting(
+        1, "timed", it -> RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?"));
+    awaitLogged(WARM + "timed-shared_process", 1);
+  }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.servers.Servers;
+
+/**
+ * Lets one process at a time warm up on each machine. Thread-safe; the instance methods block.
+ *
+ * <p>The server that warms it holds {@code lock/warming/<host>} with its session. The entry names
+ * the group as long as warm-up code may be sent to the process.
+ */
+public final class WarmUps {
+
+  /** The id of note and paragraph for warm-up code. No note has an id with an underscore. */
+  public static final String RUN = "warm_up";
+
+  private static final String PREFIX = Keys.LOCK_PREFIX + "warming/";
+  private static final String OFFER = Keys.LOCK_PREFIX + "warms/";
+  private static final long RECHECK_MILLIS = 20;
+
+  private final Metadata metadata;
+  private final Servers servers;
+
+  WarmUps(Metadata metadata, Servers servers) {
+    this.metadata = metadata;
+    this.servers = servers;
+  }
+
+  /**
+   * True if the server accepts warm processes. One of an earlier release does not: it would drop
+   * their marks, so that no budget counts them.
+   */
+  public static boolean areOffered(MetadataView view, String server) {
+    return view.get(OFFER + server).isPresent();
+  }
+
+  /** Makes this server accept warm processes, until its session ends. */
+  public void offer() {
+    if (!areOffered(metadata.local(), servers.id())) {
+      servers.session().ifPresent(session -> set(OFFER + servers.id(), 0, ""));
+    }
+  }
+
+  /** True while a warm-up occupies the machine, or still shows in its load. */
+  public static boolean occupies(MetadataView view, String host) {
+    return view.get(PREFIX + host).isPresent();
+  }
+
+  /** Returns false if the machine is occupied. Otherwise, call {@link #end} afterwards. */
+  public boolean begin(String host, String interpreterGroupId) {
+    return set(PREFIX + host, 0, interpreterGroupId);
+  }
+
+  /** Lets the paragraphs of users go ahead. The machine stays occupied. */
+  public void finished(String host) {
+    Blocking.await(metadata.get(PREFIX + host))
+        .filter(this::isOwn)
+        .ifPresent(entry -> set(entry.getKey(), entry.getVersion(), ""));
+  }
+
+  private boolean set(String key, long version, String group) {
+    String session = servers.requireSession();
+    EntryValue value = EntryValue.lock(new LockEntry(group, session));
+    List<Command> commands =
+        List.of(
+            EntryCommands.requireSession(session), EntryCommands.set(key, version, value, session));
+    return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
+  }
+
+  /** Frees the machines of this server, also after a commit that has timed out. */
+  public void end() {
+    if (metadata.local().list(PREFIX).stream().anyMatch(this::isOwn)) {
+      for (Entry entry : Blocking.await(metadata.list(PREFIX))) {
+        if (isOwn(entry)) {
+          Blocking.await(
+              metadata.commit(List.of(EntryCommands.remove(entry.getKey(), entry.getVersion()))));
+        }
+      }
+    }
+  }
+
+  private boolean isOwn(Entry entry) {
+    return servers
+        .session()
+        .filter(entry.getValue().getLock().getOwnerSession()::equals)
+        .isPresent();
+  }
+
+  /**
+   * Waits until no warm-up code runs in the process. The warm-up stops when the process is
+   * {@linkplain WarmProcesses#use used}. A paragraph beside it could run before the precode, run it
+   * again, or receive a cancellation that is meant for the warm-up.
+   */
+  public void await(String interpreterGroupId, BooleanSupplier cancelled) throws IOException {
+    while (!cancelled.getAsBoolean()
+        && metadata.local().list(PREFIX).stream()
+            .anyMatch(entry -> entry.getValue().getLock().getOwner().equals(interpreterGroupId))) {
+      ProcessFinder.await(new CompletableFuture<>(), RECHECK_MILLIS);
+    }
+  }
+}

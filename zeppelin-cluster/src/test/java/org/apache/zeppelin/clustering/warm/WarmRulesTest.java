@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.warm;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.Test;
+
+/** Tests which settings are warmed, and in which order their interpreters are opened. */
+public class WarmRulesTest {
+
+  private static final String SCALA = "org.apache.zeppelin.spark.SparkInterpreter";
+  private static final String SQL = "org.apache.zeppelin.spark.SparkSqlInterpreter";
+  private static final String PYTHON = "org.apache.zeppelin.spark.PySparkInterpreter";
+  private static final String PRECODE = "zeppelin.SparkInterpreter.precode";
+  private static final String LAUNCHER = "SparkInterpreterLauncher";
+
+  private static boolean spark(String name, String value, boolean ownSession) {
+    return new WarmRules("spark", Map.of(name, value)).allows(LAUNCHER, Map.of(), ownSession);
+  }
+
+  @Test
+  public void whatActsElsewhereIsWarmedOnlyIfItsSettingSaysSo() {
+    assertTrue(spark("spark.master", "local[*]", true));
+    for (String master : List.of("yarn", "k8s://https://a", "spark://a:7077", "local-cluster[1]")) {
+      assertFalse(master, spark("spark.master", master, true) || spark("master", master, true));
+      WarmRules none = new WarmRules("spark", Map.of());
+      assertFalse(master, none.allows(LAUNCHER, Map.of("SPARK_MASTER", master), true));
+    }
+    assertFalse(spark("SPARK_SUBMIT_OPTIONS", "--master yarn", true));
+    assertFalse(spark(WarmRules.WARM, "false", true));
+    for (List<String> other :
+        List.of(
+            List.of("jdbc", "StandardInterpreterLauncher"),
+            List.of("unknown", "StandardInterpreterLauncher"),
+            List.of("python", "YarnInterpreterLauncher"),
+            List.of("python", "K8sStandardInterpreterLauncher"),
+            List.of("python", ""))) {
+      assertFalse(new WarmRules(other.get(0), Map.of()).allows(other.get(1), Map.of(), true));
+      WarmRules asked = new WarmRules(other.get(0), Map.of(WarmRules.WARM, "true"));
+      assertTrue(asked.allows(other.get(1), Map.of(), true));
+    }
+  }
+
+  @Test
+  public void whatDependsOnTheFirstUserOrNoteIsNotWarmedForAnother() {
+    assertTrue(spark(PRECODE, "val a = 1", true));
+    assertFalse(spark(PRECODE, "val a = 1", false));
+    assertFalse(spark(PRECODE, "z.angularBind(\"a\", 1)", true));
+    assertTrue(spark("spark.app.name", "#{user}", true));
+    assertFalse(spark("spark.app.name", "#{user}", false));
+    WarmRules ofNote = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{noteId}"));
+    assertFalse(ofNote.allows(LAUNCHER, Map.of(), true));
+  }
+
+  private static List<String> opened(Map<String, String> properties) {
+    return new WarmRules("spark", properties)
+        .steps(List.of(SCALA, SQL, PYTHON), List.of(PYTHON, "removed")).stream()
+            .filter(WarmUpStep::opens)
+            .map(WarmUpStep::className)
+            .collect(Collectors.toList());
+  }
+
+  @Test
+  public void noPrecodeIsSkippedAndNoneRunsThatTheNoteDoesNotNeed() {
+    assertEquals(List.of(SCALA, PYTHON, SQL), opened(Map.of()));
+    assertEquals(
+        List.of(SCALA, PYTHON), opened(Map.of("zeppelin.SparkSqlInterpreter.precode", "a")));
+  }
+}
