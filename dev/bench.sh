@@ -23,6 +23,8 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  of the leader, placement, events, snapshots, restart
   server         start time, memory and threads of an idle Zeppelin server with the module, with and
                  without its setting; compared with one plain Zeppelin
+  warm           a hundred users with a process each open their notes at once: a run in a running
+                 process, and a start for a run; compared with the same before the users came
   calls          calls over TLS to interpreter processes on other machines; compared with the same
                  calls in clear text
   team           ten users who create, edit, run and remove notes, some with Spark, and share a note
@@ -70,6 +72,7 @@ case $what in
     exit 0
     ;;
   metadata | start | notes | scale | server | calls) rounds=5 ;;
+  warm) rounds=5 ;;
   failover) rounds=10 ;;
   cost) rounds=1 ;;
   team) rounds=60 ;;

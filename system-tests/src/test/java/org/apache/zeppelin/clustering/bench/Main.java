@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.real.NotesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
+import org.apache.zeppelin.clustering.real.WarmBench;
 
 /** Entry point of dev/bench.sh, whose --help describes the benchmarks. */
 public final class Main {
@@ -59,6 +60,9 @@ public final class Main {
       case "calls":
         new TunnelBench(dir, rounds, report).run();
         new DistantBench(dir, rounds, report).run();
+        break;
+      case "warm":
+        new WarmBench(dir, rounds, report).run();
         break;
       case "server":
         new ServerBench(dir, rounds, report).run();

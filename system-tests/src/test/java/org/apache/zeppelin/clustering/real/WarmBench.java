@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import com.google.gson.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.figures.Report;
+import org.apache.zeppelin.clustering.figures.Samples;
+
+/**
+ * A hundred users with a process each open their notes at once. Measures a run in a running process
+ * and a real start meanwhile, and compares them with the same before.
+ */
+public final class WarmBench {
+
+  private static final int SERVERS = 3;
+  private static final int CROWD = 100;
+  private static final String PASSWORD = "spring";
+  private static final long KIBIBYTES_PER_MEGABYTE = 1_024;
+
+  /** The runs between two real starts. Warm-ups pause during a real start, and go on meanwhile. */
+  private static final long RUNS_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final String RUN = "short paragraph in a running process";
+  private static final String START = "first result of a process that is not warm";
+  private static final String BEFORE = "before the users came";
+
+  private final Path dir;
+  private final int rounds;
+  private final Report report;
+  private RealCluster cluster;
+  private RealCluster ann;
+  private long mostStarting;
+
+  public WarmBench(Path dir, int rounds, Report report) {
+    this.dir = dir;
+    this.rounds = rounds;
+    this.report = report;
+  }
+
+  /** Starts the servers, measures, and stops the servers. */
+  public void run() throws Exception {
+    StringBuilder users = new StringBuilder("[users]\nann = " + PASSWORD + ", admin\n");
+    for (int user = 0; user < CROWD + 2 * rounds; user++) {
+      users.append("u" + user + " = " + PASSWORD + "\n");
+    }
+    // The module's lines for shared logins are not needed: each user stays on one server.
+    Path shiro =
+        Files.writeString(
+            dir.resolve("shiro.ini"), users + "[urls]\n/api/version = anon\n/** = authc\n");
+    ExecutorService threads = Executors.newFixedThreadPool(CROWD);
+    try (RealCluster started =
+        RealCluster.up(
+            dir.resolve("cluster"),
+            SERVERS,
+            RealCluster.USUAL_JVMS,
+            "--fresh",
+            "--shiro",
+            shiro.toString())) {
+      cluster = started;
+      ann = cluster.asSoonAsPossible(SERVERS, "ann", PASSWORD);
+      ann.awaitOnline(SERVERS);
+      ann.changeOption(SERVERS, "sample", option -> option.addProperty("perUser", "isolated"));
+      List<Callable<Browser>> crowd = new ArrayList<>();
+      for (int user = 0; user < CROWD; user++) {
+        String url = cluster.url(1 + user % SERVERS);
+        String noteId = ann.note(1 + user % SERVERS, "u" + user, "%sample echo a");
+        Browser browser = Person.login(cluster, url, "u" + user, PASSWORD).browser(url);
+        crowd.add(
+            () -> {
+              browser.open(noteId);
+              return browser;
+            });
+      }
+      String noteId = ann.note(1, "runs", "%sample echo a");
+      ann.run(1, noteId, ann.paragraphIds(1, noteId).get(0)).success();
+      runs(noteId);
+      List<Round> before = rounds(noteId, CROWD);
+      List<Future<Browser>> opened =
+          crowd.stream().map(threads::submit).collect(Collectors.toList());
+      List<Round> beside = rounds(noteId, CROWD + rounds);
+      for (int round = 0; round < rounds; round++) {
+        Round it = beside.get(round);
+        Round base = before.get(round);
+        report.add(RUN, "ms", it.runs.median(), BEFORE, base.runs.median());
+        report.add(
+            RUN + ", 95th percentile",
+            "ms",
+            it.runs.percentile(95),
+            BEFORE,
+            base.runs.percentile(95));
+        report.add(START, "ms", it.startMillis, BEFORE, base.startMillis);
+      }
+      addProcesses();
+      for (Future<Browser> browser : opened) {
+        browser.get().close();
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /** The times of the runs, and of the real start after them. */
+  private static final class Round {
+    final Samples runs;
+    final double startMillis;
+
+    Round(Samples runs, double startMillis) {
+      this.runs = runs;
+      this.startMillis = startMillis;
+    }
+  }
+
+  private List<Round> rounds(String noteId, int firstUser) throws Exception {
+    List<Round> all = new ArrayList<>();
+    String paragraphId = ann.paragraphIds(1, noteId).get(0);
+    for (int user = firstUser; user < firstUser + rounds; user++) {
+      RealCluster newcomer = cluster.as(1, "u" + user, PASSWORD);
+      Samples runs = runs(noteId);
+      mostStarting = Math.max(mostStarting, ofCrowd("STARTING").size());
+      long begin = System.nanoTime();
+      newcomer.run(1, noteId, paragraphId).success();
+      all.add(new Round(runs, ServedNote.millis(System.nanoTime() - begin)));
+    }
+    return all;
+  }
+
+  private Samples runs(String noteId) throws Exception {
+    String paragraphId = ann.paragraphIds(1, noteId).get(0);
+    List<Long> nanos = new ArrayList<>();
+    for (long end = System.nanoTime() + RUNS_NANOS; System.nanoTime() - end < 0; ) {
+      long begin = System.nanoTime();
+      ann.run(1, noteId, paragraphId).success();
+      nanos.add(System.nanoTime() - begin);
+    }
+    return new Samples(nanos.stream().mapToLong(Long::longValue).toArray());
+  }
+
+  private List<JsonObject> ofCrowd(String state) throws Exception {
+    return ann.processes(1).stream()
+        .filter(
+            process -> process.get("interpreterGroupId").getAsString().matches("sample-u\\d{1,2}"))
+        .filter(process -> process.get("state").getAsString().equals(state))
+        .collect(Collectors.toList());
+  }
+
+  private void addProcesses() throws Exception {
+    List<JsonObject> warm = ofCrowd("RUNNING");
+    long kibibytes = 0;
+    for (JsonObject process : warm) {
+      for (String line :
+          Files.readAllLines(Path.of("/proc", process.get("pid").getAsString(), "status"))) {
+        kibibytes += line.startsWith("VmRSS") ? Long.parseLong(line.replaceAll("\\D", "")) : 0;
+      }
+    }
+    report.add("warm processes that start at the same time", "", mostStarting);
+    report.add("warm processes at the end", "", warm.size());
+    report.add("their memory", "MB", (double) kibibytes / KIBIBYTES_PER_MEGABYTE);
+  }
+}
