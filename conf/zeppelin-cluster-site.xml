@@ -235,6 +235,44 @@
       user. 0: no limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.placement.user.memory.mb</name>
+    <value>0</value>
+    <description>Memory of all interpreter processes that were started for one user, including
+      starts under way. Each counts its measured memory, and at least the expected one. A start
+      beyond the limit fails, unless it is the user's only process. 0: no limit.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.timeout.ms</name>
+    <value>0</value>
+    <description>An interpreter process is stopped after this time without use, and its variables
+      are lost. An interpreter property of the same name overrides it. 0: never.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.evict.ms</name>
+    <value>0</value>
+    <description>After this time without use, an interpreter process may be stopped for a start that
+      waits for memory. An interpreter property of the same name overrides it. 0:
+      never.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.warm.timeout.ms</name>
+    <value>600000</value>
+    <description>A warm process that nobody has used is stopped after this time, counted from the
+      time for which it was started. An interpreter property of the same name overrides it. 0:
+      never.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.notice.ms</name>
+    <value>900000</value>
+    <description>Users get a notice in their notes this long before an idle process may be stopped,
+      but not before half of the limit has passed.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.check.ms</name>
+    <value>5000</value>
+    <description>Time between two checks of idle processes. At least 100.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.placement.user.server.max</name>
     <value>0</value>
     <description>Maximum number of interpreter processes on each server that were started for one

@@ -115,6 +115,15 @@ exception NotOwnerException {
   1: required string message
 }
 
+/** How one server uses an interpreter process. */
+struct ProcessUsage {
+  /** True if a paragraph of this server runs in the process or waits for it. */
+  1: required bool inUse,
+  /** The notes and users that ran something in it lately. */
+  2: required set<string> noteIds,
+  3: required set<string> userNames
+}
+
 service ClusterService extends ClusterManagerService.ClusterManagerService {
   /** Handles the message as if its browser were connected here. */
   BrowserAnswer browserMessage(1: BrowserMessage message)
@@ -161,6 +170,26 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
    * May be called any number of times. Returns before the note is run.
    */
   void fire(1: string noteId, 2: i64 scheduledMillis)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /**
+   * The manager of an idle process asks before it warns users, and before it stops the process.
+   *
+   * @param hold true: unless the process is in use, new runs wait for releaseRuns, at most 3 s
+   */
+  ProcessUsage askUsage(1: ClusterManagerService.ProcessRef process, 2: bool hold)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /** @param stopping true if the runs need the next process */
+  void releaseRuns(1: ClusterManagerService.ProcessRef process, 2: bool stopping)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /** Begins to stop a process of the called server for another start, if its limits allow that. */
+  void evictProcess(1: ClusterManagerService.ProcessRef process)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /** Starts the idle time again. False if the called server manages no such running process. */
+  bool keepProcess(1: ClusterManagerService.ProcessRef process)
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
   /** What the job manager page shows of the notes that the called server owns: a list as JSON. */

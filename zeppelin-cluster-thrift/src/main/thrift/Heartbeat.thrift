@@ -47,8 +47,14 @@ struct ProcessDetails {
   2: optional i64 memoryUsed,
   /** The notes that ran something in it lately, not all of them if there are many. */
   3: optional list<string> noteIds,
-  /** The manager's wall clock when it last saw a new run; absent if it has seen none. */
-  4: optional i64 lastUseMillis
+  /** The manager's wall clock when it last saw a run; absent if it has seen none. */
+  4: optional i64 lastUseMillis,
+  /** For how long nothing has run in it. Absent while it is in use. */
+  30: optional i64 idleMillis,
+  /** The manager's wall clock when it stops the process, unless it is used. Absent without a limit. */
+  31: optional i64 stopMillis,
+  /** True if it has variables, but may be stopped for a start that waits for memory. */
+  32: optional bool evictable
 }
 
 /** An open note, as its owner sees it. */
@@ -84,7 +90,10 @@ struct ServerDetails {
   /** By interpreter group. */
   3: optional map<string, ProcessDetails> processes,
   /** By id, the open notes that a browser shows or in which something runs. */
-  4: optional map<string, NoteDetails> notes
+  4: optional map<string, NoteDetails> notes,
+  /** Since the start of the server: warm processes that it has requested, and first uses of any. */
+  30: optional i64 warmStarts,
+  31: optional i64 warmUses
 }
 
 struct Heartbeat {

@@ -55,6 +55,15 @@ public interface ClusterRuns {
    */
   boolean runCalled(String noteId, String caller) throws IOException;
 
+  /**
+   * Called before a paragraph is put into the queue of its interpreter. Blocks briefly while the
+   * idle process of this interpreter is about to be stopped.
+   *
+   * @param interpreterGroupId of a client session; null for any other run
+   * @return must be run afterwards
+   */
+  Runnable submits(Paragraph paragraph, String interpreterGroupId);
+
   /** Called when the calling thread starts to run the paragraph. */
   void begins(Paragraph paragraph);
 

@@ -40,6 +40,11 @@ final class NoteHooks {
             .method("getBindedInterpreter", new String[0])
             .advice("NotebookHooks$Group"));
     hooks.add(
+        Hook.forPurpose("submit no paragraph to an idle process that is about to be stopped")
+            .in("notebook.Paragraph")
+            .method("execute", STRING, "boolean")
+            .advice("NotebookHooks$Submit"));
+    hooks.add(
         Hook.forPurpose("know which paragraph a thread runs")
             .in("notebook.Paragraph")
             .method("jobRun", new String[0])

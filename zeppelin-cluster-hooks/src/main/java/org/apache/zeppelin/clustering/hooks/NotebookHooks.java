@@ -112,6 +112,23 @@ final class NotebookHooks {
     }
   }
 
+  static final class Submit {
+    private Submit() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter(@Advice.This Paragraph paragraph, @Advice.Argument(0) String group) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().submits(paragraph, group);
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Runnable submitted) {
+      if (submitted != null) {
+        submitted.run();
+      }
+    }
+  }
+
   static final class RunAll {
     private RunAll() {}
 

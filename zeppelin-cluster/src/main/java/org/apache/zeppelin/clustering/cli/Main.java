@@ -31,6 +31,7 @@ import picocli.CommandLine.ScopeType;
       StopCommand.class,
       RestartCommand.class,
       MoveCommand.class,
+      KeepCommand.class,
       NoticeCommand.class,
       BackupCommand.class,
       ImportCommand.class,

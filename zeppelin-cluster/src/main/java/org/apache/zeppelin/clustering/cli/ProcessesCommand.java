@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cli;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Command;
@@ -12,8 +14,12 @@ import picocli.CommandLine.Command;
     description = "Lists the interpreter processes. Users without the admin role see their own.")
 final class ProcessesCommand extends ReadCommand {
 
+  /** Only administrators get these sums. */
+  private Json unused = Json.empty();
+
   @Override
   Json part(Json status) {
+    unused = status.get("unused");
     return status.get("processes");
   }
 
@@ -23,7 +29,8 @@ final class ProcessesCommand extends ReadCommand {
       return "No interpreter process is running." + System.lineSeparator();
     }
     Table table =
-        new Table("PROCESS", "USER", "SERVER", "PID", "STARTED", "RUNS", "LAST USE", "MEMORY");
+        new Table(
+            "PROCESS", "USER", "SERVER", "PID", "STARTED", "RUNS", "LAST USE", "MEMORY", "UNUSED");
     for (Json process : processes.items()) {
       table.add(
           process.get("interpreterGroupId").text(),
@@ -35,8 +42,37 @@ final class ProcessesCommand extends ReadCommand {
           process.get("lastUse").time().map(t -> Words.ago(t, now)).orElse(""),
           process.get("memoryUsed").isAbsent()
               ? ""
-              : Words.size(process.get("memoryUsed").number()));
+              : Words.size(process.get("memoryUsed").number()),
+          state(process, now));
     }
-    return table.toString();
+    return table + sums();
+  }
+
+  private static String state(Json process, Instant now) {
+    String stop =
+        process
+            .get("stopTime")
+            .time()
+            .map(t -> ", stops in " + Words.time(Duration.between(now, t)))
+            .orElse("");
+    if (process.get("warm").isTrue()) {
+      return "warm" + stop;
+    }
+    return process.get("idleSeconds").isAbsent() ? "" : "idle" + stop;
+  }
+
+  private String sums() {
+    if (unused.get("warm").isAbsent()) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%nWarm: %d with %s. Idle: %d with %s. Warm starts: %d, used: %d.%n",
+        unused.get("warm").number(),
+        Words.size(unused.get("warmMemory").number()),
+        unused.get("idle").number(),
+        Words.size(unused.get("idleMemory").number()),
+        unused.get("warmStarts").number(),
+        unused.get("warmUses").number());
   }
 }

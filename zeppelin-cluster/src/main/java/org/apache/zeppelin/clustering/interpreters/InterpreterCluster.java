@@ -43,6 +43,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessManager manager;
   private final OlderProcesses older;
   private final ProcessImport imports;
+  private final ServerChoice choice;
   private final ProcessFinder finder;
   private final SingleFlight sharedStarts;
   private final LostProcesses lost = new LostProcesses(REMEMBERED_LOSSES);
@@ -122,7 +123,7 @@ public final class InterpreterCluster implements AutoCloseable {
     StartClaims claims = new StartClaims(metadata, servers, retryingWriter);
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
     servers.details().reportWaiting(waiting::longest);
-    ServerChoice choice =
+    this.choice =
         new ServerChoice(
             new Candidates(servers), placement, settings, nanoTicker, metrics, waiting);
     ProcessStarts starts =
@@ -314,6 +315,21 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Stops all processes of the setting in the cluster. */
   public void stopSetting(String settingId) throws IOException {
     use.stopSetting(settingId);
+  }
+
+  /** The processes that this server manages. */
+  public OwnProcesses own() {
+    return new OwnProcesses(managed, manager);
+  }
+
+  /** True if the user may not have this process in addition. Blocks if there is a budget. */
+  public boolean isOverBudget(GroupRequest request) {
+    return choice.isOverBudget(request);
+  }
+
+  /** Sets what stops other processes when no server has room for a start. */
+  public void makeRoomWith(Room room) {
+    choice.use(room);
   }
 
   /** Sets the source of the processes whose variables the runs of whole notes may still need. */

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -109,6 +111,21 @@ final class ProcessManager {
     }
   }
 
+  /**
+   * Ends a process whose stop has begun, and that no server uses any more. Cancels no runs: those
+   * of its group are waiting for the next process.
+   */
+  void endForgotten(ManagedProcess process, String why, List<Command> with) {
+    Function<Entry, List<Command>> announcement =
+        entry -> {
+          List<Command> all =
+              new ArrayList<>(ProcessCommands.stopping(entry, servers.requireSession()));
+          all.addAll(all.size() - 1, with);
+          return all;
+        };
+    end(process, why, announcement, ref -> {});
+  }
+
   /** Commits the address of the web page that the process serves, for all servers that use it. */
   void webUrl(ManagedProcess process, String url) throws StaleException {
     process.change(
@@ -131,6 +148,14 @@ final class ProcessManager {
 
   private void end(
       ManagedProcess process, String why, Function<Entry, List<Command>> announcement) {
+    end(process, why, announcement, terminations::ofRuns);
+  }
+
+  private void end(
+      ManagedProcess process,
+      String why,
+      Function<Entry, List<Command>> announcement,
+      Consumer<ProcessRef> cancelRuns) {
     LOGGER.info(
         "Stopping interpreter process group={} epoch={}: {}",
         process.interpreterGroupId(),
@@ -152,7 +177,7 @@ final class ProcessManager {
     } else if (!replaced) {
       // Only the entry keeps the next process from starting. Without it, this one must end at once.
       ProcessRef ref = new ProcessRef(process.interpreterGroupId(), process.epoch());
-      close(process, () -> terminations.ofRuns(ref));
+      close(process, () -> cancelRuns.accept(ref));
     }
     process.process().stop();
     ended(process);

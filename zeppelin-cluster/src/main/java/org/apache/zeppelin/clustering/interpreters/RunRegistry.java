@@ -185,7 +185,7 @@ public final class RunRegistry {
   }
 
   /** Number of paragraphs that this server runs, by interpreter group. Only groups with runs. */
-  Map<String, Integer> counts() {
+  public Map<String, Integer> counts() {
     return local.byGroup();
   }
 }

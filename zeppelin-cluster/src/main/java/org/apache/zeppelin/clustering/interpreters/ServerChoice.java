@@ -25,6 +25,7 @@ final class ServerChoice {
   private final LongSupplier nanoTicker;
   private final ProcessMetrics metrics;
   private final WaitingStarts waiting;
+  private volatile Room room = (request, shortages) -> false;
 
   ServerChoice(
       Candidates candidates,
@@ -41,6 +42,15 @@ final class ServerChoice {
     this.waiting = waiting;
   }
 
+  /** See {@link Room#overBudget}. */
+  boolean isOverBudget(GroupRequest request) {
+    return room.overBudget(request).isPresent();
+  }
+
+  void use(Room value) {
+    room = value;
+  }
+
   /**
    * Returns the best server that was not tried yet; empty if there is none after a failure.
    *
@@ -50,8 +60,7 @@ final class ServerChoice {
   Optional<String> next(
       GroupRequest request, Set<String> tried, List<LaunchFailure> failures, WaitListener listener)
       throws IOException {
-    long deadline =
-        nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.placementWaitMillis());
+    long begin = nanoTicker.getAsLong();
     String told = "";
     try {
       while (true) {
@@ -59,12 +68,20 @@ final class ServerChoice {
         if (present.isEmpty() && !tried.isEmpty()) {
           return Optional.empty();
         }
-        PlacementDecision decision = placement.decide(candidates.request(request), present);
+        PlacementDecision decision =
+            room.overBudget(request)
+                .map(reason -> PlacementDecision.overBudget(reason, present))
+                .orElseGet(() -> placement.decide(candidates.request(request), present));
         if (decision.kind() == PlacementDecision.Kind.PLACE) {
           return Optional.of(decision.servers().get(0));
         }
-        if (decision.kind() == PlacementDecision.Kind.REFUSED
-            || deadline - nanoTicker.getAsLong() <= 0) {
+        boolean refused = decision.kind() == PlacementDecision.Kind.REFUSED;
+        long waitMillis = refused ? 0 : settings.placementWaitMillis();
+        if (room.make(request, decision.shortages())) {
+          waitMillis = Math.max(waitMillis, settings.stopTimeoutMillis());
+        }
+        long deadline = begin + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        if (deadline - nanoTicker.getAsLong() <= 0) {
           if (!failures.isEmpty()) {
             return Optional.empty();
           }
@@ -84,8 +101,14 @@ final class ServerChoice {
               request.interpreterGroupId(),
               decision.reason());
         }
-        if (!told.equals(decision.reason())) {
-          told = decision.reason();
+        String reason =
+            refused
+                ? "Interpreter "
+                    + request.settingName()
+                    + " waits until an unused process has ended."
+                : decision.reason();
+        if (!told.equals(reason)) {
+          told = reason;
           listener.waiting(told);
         }
         pause();

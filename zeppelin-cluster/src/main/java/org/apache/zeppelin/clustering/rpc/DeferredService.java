@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.rpc;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
@@ -15,6 +16,7 @@ import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.rpc.wire.RunParam;
@@ -34,6 +36,7 @@ public final class DeferredService implements ClusterService.Iface {
   private volatile Parts parts;
   private volatile SegmentCalls segments;
   private volatile AdminCalls admin;
+  private volatile IdleCalls idle;
 
   public DeferredService(String serverId) {
     this.serverId = serverId;
@@ -57,6 +60,15 @@ public final class DeferredService implements ClusterService.Iface {
   /** Passes calls at the request of an administrator to this handler. */
   public void serve(AdminCalls calls) {
     admin = calls;
+  }
+
+  /** Passes calls about idle processes to this handler. */
+  public void serve(IdleCalls calls) {
+    idle = calls;
+  }
+
+  private IdleCalls idle() throws UnavailableException {
+    return Optional.ofNullable(idle).orElseThrow(this::starting);
   }
 
   private AdminCalls admin() throws UnavailableException {
@@ -191,6 +203,26 @@ public final class DeferredService implements ClusterService.Iface {
   @Override
   public void fire(String noteId, long scheduledMillis) throws TException {
     parts().cron.fire(noteId, scheduledMillis);
+  }
+
+  @Override
+  public ProcessUsage askUsage(ProcessRef process, boolean hold) throws TException {
+    return idle().askUsage(process, hold);
+  }
+
+  @Override
+  public void releaseRuns(ProcessRef process, boolean stopping) throws TException {
+    idle().releaseRuns(process, stopping);
+  }
+
+  @Override
+  public void evictProcess(ProcessRef process) throws TException {
+    idle().evictProcess(process);
+  }
+
+  @Override
+  public boolean keepProcess(ProcessRef process) throws TException {
+    return idle().keepProcess(process);
   }
 
   @Override

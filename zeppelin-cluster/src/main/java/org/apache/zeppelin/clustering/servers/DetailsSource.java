@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
@@ -25,6 +26,7 @@ public final class DetailsSource {
   private final List<Consumer<ServerDetails>> parts = new CopyOnWriteArrayList<>();
   private volatile Supplier<List<WaitingStart>> waiting = List::of;
   private List<WaitingStart> lastWaiting = List.of();
+  private final AtomicBoolean changed = new AtomicBoolean();
   private boolean sent;
   private long sentNanos;
 
@@ -42,6 +44,11 @@ public final class DetailsSource {
     waiting = source;
   }
 
+  /** Sends the details with the next heartbeat. */
+  public void changed() {
+    changed.set(true);
+  }
+
   /**
    * Adds what is due.
    *
@@ -49,7 +56,8 @@ public final class DetailsSource {
    */
   void addTo(Heartbeat heartbeat, boolean missing, long nowNanos) {
     List<WaitingStart> starts = waiting.get();
-    boolean due = !sent || missing || nowNanos - sentNanos >= INTERVAL_NANOS;
+    boolean due =
+        changed.getAndSet(false) || !sent || missing || nowNanos - sentNanos >= INTERVAL_NANOS;
     if (due || !starts.equals(lastWaiting)) {
       lastWaiting = starts;
       heartbeat.setWaiting(starts);

@@ -100,6 +100,11 @@ public final class ClusterActions {
     return change(method, path, body) ? Optional.of(Outcome.DONE) : Optional.empty();
   }
 
+  /** See {@link ProcessActions#keep}. */
+  Outcome keep(String path, Viewer viewer) throws IOException {
+    return processes.keep(path, viewer);
+  }
+
   /** Like {@link #act}, for {@code POST import}. A dry run without a path only checks access. */
   Outcome importNote(byte[] content, String user) throws IOException {
     Import ready = imports.get();

@@ -8,6 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.idle.IdleProcesses;
 import org.apache.zeppelin.clustering.interpreters.ProcessControl;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -16,17 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes {@code POST /api/cluster/processes/{interpreterGroupId}/...}: stop, restart and move.
- * Thread-safe; methods block.
+ * Executes {@code POST /api/cluster/processes/{interpreterGroupId}/...}: stop, restart, move and
+ * keep. Thread-safe; methods block.
  */
 public final class ProcessActions {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessActions.class);
 
   static final String PATH = "processes/";
+  private static final String KEEP = "/keep";
 
   private final Supplier<ProcessControl> control;
   private final Starter starter;
+  private final Supplier<IdleProcesses> idle;
   private final long startWaitMillis;
 
   /** Starts the next process of an interpreter group. */
@@ -45,7 +48,12 @@ public final class ProcessActions {
    * @param control waits until this server has joined the cluster
    * @param startWaitMillis how long the answer to a restart waits for the new process
    */
-  public ProcessActions(Supplier<ProcessControl> control, Starter starter, long startWaitMillis) {
+  public ProcessActions(
+      Supplier<ProcessControl> control,
+      Starter starter,
+      Supplier<IdleProcesses> idle,
+      long startWaitMillis) {
+    this.idle = idle;
     this.control = control;
     this.starter = starter;
     this.startWaitMillis = startWaitMillis;
@@ -74,6 +82,25 @@ public final class ProcessActions {
       default:
         return Optional.empty();
     }
+  }
+
+  /** True for the one action that needs no administrator. */
+  static boolean isKeep(String method, String path) {
+    return method.equals("POST")
+        && path.startsWith(PATH)
+        && path.substring(PATH.length()).endsWith(KEEP);
+  }
+
+  /**
+   * Starts the idle time again. The process of another user counts as missing.
+   *
+   * @param path for which {@link #isKeep} is true
+   */
+  Outcome keep(String path, Viewer viewer) throws IOException {
+    String group = path.substring(PATH.length(), path.length() - KEEP.length());
+    return idle.get().keep(group, viewer::sees)
+        ? Outcome.done("The process of " + group + " is kept. Its idle time starts again", null)
+        : missing(group);
   }
 
   private Outcome stop(String group, String who) throws IOException {

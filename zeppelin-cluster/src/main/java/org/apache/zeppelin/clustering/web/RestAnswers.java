@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.web;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -99,6 +100,10 @@ public final class RestAnswers {
   private Answer act(String method, String path, byte[] content, Asker asker) {
     String who = Rights.administrator(asker);
     try {
+      if (ProcessActions.isKeep(method, path)) {
+        return answer(
+            actions.keep(path, new Viewer(asker.name(), rights.administers(asker), Set.of())));
+      }
       if (method.equals("POST") && path.equals("import")) {
         return answer(actions.importNote(content, asker.name()));
       }

@@ -184,6 +184,7 @@ public final class StatusApi {
     if (admin) {
       body.addProperty("server", servers.id());
       body.add("servers", StatusServers.of(status, raft.members(), unreachable, timeline, now));
+      body.add("unused", StatusProcesses.unused(status));
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
     body.add("processes", StatusProcesses.of(status, viewer));

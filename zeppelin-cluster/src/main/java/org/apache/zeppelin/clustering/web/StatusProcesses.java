@@ -4,15 +4,21 @@ package org.apache.zeppelin.clustering.web;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /** The processes in the answer to {@code GET /api/cluster/status}. Pure functions. */
@@ -65,6 +71,50 @@ final class StatusProcesses {
     if (details.isSetMemoryUsed()) {
       json.addProperty("memoryUsed", details.getMemoryUsed());
     }
+    json.addProperty("warm", WarmProcesses.isUnused(status.metadata(), entry));
+    if (isIdle(status, process, details)) {
+      json.addProperty("idleSeconds", TimeUnit.MILLISECONDS.toSeconds(details.getIdleMillis()));
+      json.addProperty("evictable", details.isEvictable());
+      if (details.isSetStopMillis()) {
+        json.addProperty("stopTime", ClusterApi.time(details.getStopMillis()));
+      }
+    }
+    return json;
+  }
+
+  /** The runs are newer than the details. */
+  private static boolean isIdle(
+      ClusterStatus status, ProcessEntry process, ProcessDetails details) {
+    return details.isSetIdleMillis()
+        && process.getState() == ProcessState.RUNNING
+        && runs(status.loads(), process.getInterpreterGroupId()) == 0;
+  }
+
+  /** Sums of the processes that nobody uses, and of the warm starts of the present servers. */
+  static JsonObject unused(ClusterStatus status) {
+    List<ProcessDetails> warm = new ArrayList<>();
+    List<ProcessDetails> idle = new ArrayList<>();
+    for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
+      ProcessEntry process = entry.getValue().getProcess();
+      ProcessDetails details = details(status.loads(), process);
+      if (WarmProcesses.isUnused(status.metadata(), entry)) {
+        warm.add(details);
+      } else if (isIdle(status, process, details)) {
+        idle.add(details);
+      }
+    }
+    List<ServerDetails> servers =
+        status.loads().stream()
+            .filter(ServerLoad::isSetDetails)
+            .map(ServerLoad::getDetails)
+            .collect(Collectors.toList());
+    JsonObject json = new JsonObject();
+    json.addProperty("warm", warm.size());
+    json.addProperty("warmMemory", warm.stream().mapToLong(ProcessDetails::getMemoryUsed).sum());
+    json.addProperty("idle", idle.size());
+    json.addProperty("idleMemory", idle.stream().mapToLong(ProcessDetails::getMemoryUsed).sum());
+    json.addProperty("warmStarts", servers.stream().mapToLong(ServerDetails::getWarmStarts).sum());
+    json.addProperty("warmUses", servers.stream().mapToLong(ServerDetails::getWarmUses).sum());
     return json;
   }
 

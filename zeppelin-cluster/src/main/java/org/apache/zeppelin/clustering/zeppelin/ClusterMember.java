@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -12,6 +13,7 @@ import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
@@ -22,6 +24,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
@@ -61,6 +64,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final MemberTree tree;
   private final TreeChanges treeChanges;
   private final Browsers browsers;
+  private final IdleNotices idleNotices;
   private final MessageRouter messages;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
@@ -188,6 +192,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.backupSaves =
         new BackupSaves(
             services.metadata(), peers, delayedSaves, settings.notes(), services.release());
+    this.idleNotices = new IdleNotices(interpreters.idle().records(), subscriptions);
     this.messages =
         new MessageRouter(
             settings.zeppelin(),
@@ -198,7 +203,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             subscriptions,
             saves,
             gateways.audit().messages(),
-            interpreters.live()::opened);
+            socket -> {
+              interpreters.live().opened(socket);
+              idleNotices.opened(socket);
+            });
     this.access =
         new MemberAccess(
             services,
@@ -281,6 +289,13 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     noteRuns.coordinator().start();
     search.start();
     draining.start();
+    idleNotices.start();
+    interpreters
+        .idle()
+        .start(
+            noteRuns.coordinator()::usedProcesses,
+            () -> runs().running().stream().map(Run::noteId).collect(Collectors.toSet()));
+    services.service().serve(interpreters.idle());
     services
         .service()
         .serve(interpreters.cluster().rpc(), openNotes.rpc(), cron.rpc(), jobs, search);

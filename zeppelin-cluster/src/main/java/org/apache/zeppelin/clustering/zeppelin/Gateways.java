@@ -132,6 +132,7 @@ final class Gateways implements AutoCloseable {
                     new ProcessActions(
                         () -> joined.await().interpreters().cluster().control(),
                         former -> joined.await().interpreters().next().start(former),
+                        () -> joined.await().interpreters().idle(),
                         RESTART_WAIT_MILLIS),
                     notices),
                 new LogRequests(

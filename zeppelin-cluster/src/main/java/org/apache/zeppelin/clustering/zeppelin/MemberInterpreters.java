@@ -6,6 +6,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.Evictions;
+import org.apache.zeppelin.clustering.idle.IdleProcesses;
+import org.apache.zeppelin.clustering.idle.LocalIdle;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
@@ -14,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Drain;
+import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -37,6 +41,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.UnsentRuns;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -68,6 +73,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final NextProcess next;
   private final ProcessLogs logs;
   private final PlainProcesses plain;
+  private final IdleProcesses idle;
 
   /**
    * @param owners not called before this server starts to handle calls
@@ -176,6 +182,27 @@ final class MemberInterpreters implements AutoCloseable {
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     this.logs =
         new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()), identity);
+    Peers peers = new Peers(services.metadata(), services.clients());
+    LocalIdle local = new ZeppelinIdle(manager, groups, processes);
+    this.idle =
+        new IdleProcesses(
+            services.metadata(),
+            services.servers(),
+            peers,
+            cluster,
+            local,
+            configured.idle(),
+            configured.serverSettings(),
+            System::nanoTime);
+    cluster.makeRoomWith(
+        new Evictions(
+            services.metadata(),
+            services.servers(),
+            peers,
+            idle,
+            local,
+            configured.idle(),
+            configured.interpreters().callTimeoutMillis()));
     services.servers().reportAttached(inPlace::attached);
     services.servers().reportNotReady(new SettingReadiness(manager)::notReady);
   }
@@ -247,6 +274,10 @@ final class MemberInterpreters implements AutoCloseable {
     return next;
   }
 
+  IdleProcesses idle() {
+    return idle;
+  }
+
   /** Takes over processes from before the installation. */
   PlainProcesses plain() {
     return plain;
@@ -268,6 +299,7 @@ final class MemberInterpreters implements AutoCloseable {
       LOGGER.warn("Server stopped without a drain processesKeepRunning={}", processesStay());
     }
     plain.close();
+    idle.close();
     settings.close();
     values.close();
     cluster.close();

@@ -54,6 +54,7 @@ final class Monitoring {
         member.browsers()::count,
         member.openNotes().requests().forwarded());
     metrics.processes(member.interpreters().cluster().metrics());
+    metrics.unused(member.interpreters().idle().metrics(), member.interpreters().cluster().warm());
     metrics.runs(member.runCounts(), () -> member.webhook().map(Webhook::failures).orElse(0L));
     services
         .storage()

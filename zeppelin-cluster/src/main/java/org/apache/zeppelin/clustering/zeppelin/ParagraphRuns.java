@@ -12,8 +12,11 @@ import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.IdleRecords;
+import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -84,6 +87,17 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean runCalled(String noteId, String caller) throws IOException {
     return member.get().noteRuns().runCalled(noteId, caller);
+  }
+
+  @Override
+  public Runnable submits(Paragraph submitted, String interpreterGroupId) {
+    String group = ZeppelinIdle.groupOf(submitted, interpreterGroupId);
+    if (group == null) {
+      return () -> {};
+    }
+    RunGate gate = member.get().interpreters().idle().gate();
+    gate.enter(group);
+    return () -> gate.leave(group);
   }
 
   @Override
@@ -233,9 +247,24 @@ final class ParagraphRuns implements ClusterRuns {
       member.get().interpreters().provider().ran();
     }
     try {
+      if (reached && result != null) {
+        addReasonOfNewProcess(result);
+      }
       return member.get().recovery().answered(interpreter, result, failure);
     } finally {
       paragraph.answered();
+    }
+  }
+
+  /** As the last message, so that the code and the other messages stay as programs expect them. */
+  private void addReasonOfNewProcess(InterpreterResult result) {
+    Optional<Note> note = paragraph.note();
+    if (note.isPresent() && result.code() != InterpreterResult.Code.KEEP_PREVIOUS_RESULT) {
+      IdleRecords records = member.get().interpreters().idle().records();
+      paragraph
+          .process()
+          .flatMap(process -> records.takeReason(process.ref(), note.get().getId()))
+          .ifPresent(reason -> result.add(InterpreterResult.Type.TEXT, reason));
     }
   }
 

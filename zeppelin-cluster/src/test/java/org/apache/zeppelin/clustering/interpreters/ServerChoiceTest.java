@@ -85,4 +85,17 @@ public class ServerChoiceTest {
     assertThrows(LaunchException.class, this::next);
     assertCounts(1, 1);
   }
+
+  @Test
+  public void aRefusedStartWaitsWhileAnotherProcessGivesWay() throws Exception {
+    PlacementDecision limit = decision(PlacementDecision.Kind.REFUSED, "too many processes");
+    PlacementDecision place = decision(PlacementDecision.Kind.PLACE, "a:1");
+    when(placement.decide(any(), any())).thenReturn(limit, place, limit);
+    choice.use((request, shortages) -> true);
+    assertEquals(Optional.of("a:1"), next());
+
+    choice.use((request, shortages) -> false);
+    assertThrows(LaunchException.class, this::next);
+    assertCounts(1, 1);
+  }
 }

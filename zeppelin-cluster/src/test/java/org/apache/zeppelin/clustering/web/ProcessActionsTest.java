@@ -39,7 +39,7 @@ public class ProcessActionsTest {
 
   private Optional<Outcome> act(String path, String body, ProcessActions.Starter starter)
       throws IOException {
-    return new ProcessActions(() -> control, starter, 100)
+    return new ProcessActions(() -> control, starter, null, 100)
         .act(path, new JsonBody(body.getBytes(StandardCharsets.UTF_8)), WHO);
   }
 

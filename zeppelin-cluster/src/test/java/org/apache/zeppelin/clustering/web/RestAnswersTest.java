@@ -21,6 +21,7 @@ public class RestAnswersTest {
               throw new IllegalStateException("This server is still joining");
             },
             null,
+            null,
             1);
     ClusterActions actions = new ClusterActions(null, null, null, null, null, processes, null);
     RestAnswers answers = new RestAnswers(null, actions, null, null, null, new Rights("admin"), "");

@@ -7,6 +7,8 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.junit.Test;
@@ -70,5 +72,17 @@ public class RightsTest {
       assertEquals(403, rights.refusal("DELETE", path, asker).get().status);
     }
     assertEquals(403, rights.refusal("GET", "events", asker).get().status);
+  }
+
+  @Test
+  public void everyUserMayAskToKeepAProcessButNotToStopIt() {
+    Asker user = asker(true, true);
+    assertEquals(Optional.empty(), rights.refusal("POST", "processes/spark-ann/keep", user));
+    for (String path : List.of("processes/keep", "processes/a/keep/stop", "servers/a/keep")) {
+      assertEquals(path, 403, rights.refusal("POST", path, user).orElseThrow().status);
+    }
+    assertEquals(403, rights.refusal("DELETE", "processes/a/keep", user).orElseThrow().status);
+    assertEquals(
+        401, rights.refusal("POST", "processes/a/keep", asker(true, false)).orElseThrow().status);
   }
 }

@@ -66,6 +66,38 @@ public class ClusterService {
     public void fire(java.lang.String noteId, long scheduledMillis) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
+     * The manager of an idle process asks before it warns users, and before it stops the process.
+     * 
+     * @param hold true: unless the process is in use, new runs wait for releaseRuns, at most 3 s
+     * 
+     * @param process
+     * @param hold
+     */
+    public ProcessUsage askUsage(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+
+    /**
+     * @param stopping true if the runs need the next process
+     * 
+     * @param process
+     * @param stopping
+     */
+    public void releaseRuns(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+
+    /**
+     * Begins to stop a process of the called server for another start, if its limits allow that.
+     * 
+     * @param process
+     */
+    public void evictProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+
+    /**
+     * Starts the idle time again. False if the called server manages no such running process.
+     * 
+     * @param process
+     */
+    public boolean keepProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+
+    /**
      * What the job manager page shows of the notes that the called server owns: a list as JSON.
      */
     public java.lang.String noteJobs() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
@@ -150,6 +182,14 @@ public class ClusterService {
     public void restAnswer(java.lang.String pending, org.apache.thrift.async.AsyncMethodCallback<RestAnswer> resultHandler) throws org.apache.thrift.TException;
 
     public void fire(java.lang.String noteId, long scheduledMillis, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
+
+    public void askUsage(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold, org.apache.thrift.async.AsyncMethodCallback<ProcessUsage> resultHandler) throws org.apache.thrift.TException;
+
+    public void releaseRuns(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
+
+    public void evictProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
+
+    public void keepProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean> resultHandler) throws org.apache.thrift.TException;
 
     public void noteJobs(org.apache.thrift.async.AsyncMethodCallback<java.lang.String> resultHandler) throws org.apache.thrift.TException;
 
@@ -410,6 +450,110 @@ public class ClusterService {
         throw result.unavailable;
       }
       return;
+    }
+
+    @Override
+    public ProcessUsage askUsage(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      send_askUsage(process, hold);
+      return recv_askUsage();
+    }
+
+    public void send_askUsage(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold) throws org.apache.thrift.TException
+    {
+      askUsage_args args = new askUsage_args();
+      args.setProcess(process);
+      args.setHold(hold);
+      sendBase("askUsage", args);
+    }
+
+    public ProcessUsage recv_askUsage() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      askUsage_result result = new askUsage_result();
+      receiveBase(result, "askUsage");
+      if (result.isSetSuccess()) {
+        return result.success;
+      }
+      if (result.unavailable != null) {
+        throw result.unavailable;
+      }
+      throw new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.MISSING_RESULT, "askUsage failed: unknown result");
+    }
+
+    @Override
+    public void releaseRuns(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      send_releaseRuns(process, stopping);
+      recv_releaseRuns();
+    }
+
+    public void send_releaseRuns(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping) throws org.apache.thrift.TException
+    {
+      releaseRuns_args args = new releaseRuns_args();
+      args.setProcess(process);
+      args.setStopping(stopping);
+      sendBase("releaseRuns", args);
+    }
+
+    public void recv_releaseRuns() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      releaseRuns_result result = new releaseRuns_result();
+      receiveBase(result, "releaseRuns");
+      if (result.unavailable != null) {
+        throw result.unavailable;
+      }
+      return;
+    }
+
+    @Override
+    public void evictProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      send_evictProcess(process);
+      recv_evictProcess();
+    }
+
+    public void send_evictProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.thrift.TException
+    {
+      evictProcess_args args = new evictProcess_args();
+      args.setProcess(process);
+      sendBase("evictProcess", args);
+    }
+
+    public void recv_evictProcess() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      evictProcess_result result = new evictProcess_result();
+      receiveBase(result, "evictProcess");
+      if (result.unavailable != null) {
+        throw result.unavailable;
+      }
+      return;
+    }
+
+    @Override
+    public boolean keepProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      send_keepProcess(process);
+      return recv_keepProcess();
+    }
+
+    public void send_keepProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) throws org.apache.thrift.TException
+    {
+      keepProcess_args args = new keepProcess_args();
+      args.setProcess(process);
+      sendBase("keepProcess", args);
+    }
+
+    public boolean recv_keepProcess() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      keepProcess_result result = new keepProcess_result();
+      receiveBase(result, "keepProcess");
+      if (result.isSetSuccess()) {
+        return result.success;
+      }
+      if (result.unavailable != null) {
+        throw result.unavailable;
+      }
+      throw new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.MISSING_RESULT, "keepProcess failed: unknown result");
     }
 
     @Override
@@ -943,6 +1087,154 @@ public class ClusterService {
     }
 
     @Override
+    public void askUsage(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold, org.apache.thrift.async.AsyncMethodCallback<ProcessUsage> resultHandler) throws org.apache.thrift.TException {
+      checkReady();
+      askUsage_call method_call = new askUsage_call(process, hold, resultHandler, this, ___protocolFactory, ___transport);
+      this.___currentMethod = method_call;
+      ___manager.call(method_call);
+    }
+
+    public static class askUsage_call extends org.apache.thrift.async.TAsyncMethodCall<ProcessUsage> {
+      private org.apache.zeppelin.clustering.rpc.wire.ProcessRef process;
+      private boolean hold;
+      public askUsage_call(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean hold, org.apache.thrift.async.AsyncMethodCallback<ProcessUsage> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+        super(client, protocolFactory, transport, resultHandler, false);
+        this.process = process;
+        this.hold = hold;
+      }
+
+      @Override
+      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
+        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("askUsage", org.apache.thrift.protocol.TMessageType.CALL, 0));
+        askUsage_args args = new askUsage_args();
+        args.setProcess(process);
+        args.setHold(hold);
+        args.write(prot);
+        prot.writeMessageEnd();
+      }
+
+      @Override
+      public ProcessUsage getResult() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
+        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
+          throw new java.lang.IllegalStateException("Method call not finished!");
+        }
+        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
+        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
+        return (new Client(prot)).recv_askUsage();
+      }
+    }
+
+    @Override
+    public void releaseRuns(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+      checkReady();
+      releaseRuns_call method_call = new releaseRuns_call(process, stopping, resultHandler, this, ___protocolFactory, ___transport);
+      this.___currentMethod = method_call;
+      ___manager.call(method_call);
+    }
+
+    public static class releaseRuns_call extends org.apache.thrift.async.TAsyncMethodCall<Void> {
+      private org.apache.zeppelin.clustering.rpc.wire.ProcessRef process;
+      private boolean stopping;
+      public releaseRuns_call(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, boolean stopping, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+        super(client, protocolFactory, transport, resultHandler, false);
+        this.process = process;
+        this.stopping = stopping;
+      }
+
+      @Override
+      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
+        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("releaseRuns", org.apache.thrift.protocol.TMessageType.CALL, 0));
+        releaseRuns_args args = new releaseRuns_args();
+        args.setProcess(process);
+        args.setStopping(stopping);
+        args.write(prot);
+        prot.writeMessageEnd();
+      }
+
+      @Override
+      public Void getResult() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
+        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
+          throw new java.lang.IllegalStateException("Method call not finished!");
+        }
+        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
+        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
+        (new Client(prot)).recv_releaseRuns();
+        return null;
+      }
+    }
+
+    @Override
+    public void evictProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+      checkReady();
+      evictProcess_call method_call = new evictProcess_call(process, resultHandler, this, ___protocolFactory, ___transport);
+      this.___currentMethod = method_call;
+      ___manager.call(method_call);
+    }
+
+    public static class evictProcess_call extends org.apache.thrift.async.TAsyncMethodCall<Void> {
+      private org.apache.zeppelin.clustering.rpc.wire.ProcessRef process;
+      public evictProcess_call(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+        super(client, protocolFactory, transport, resultHandler, false);
+        this.process = process;
+      }
+
+      @Override
+      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
+        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("evictProcess", org.apache.thrift.protocol.TMessageType.CALL, 0));
+        evictProcess_args args = new evictProcess_args();
+        args.setProcess(process);
+        args.write(prot);
+        prot.writeMessageEnd();
+      }
+
+      @Override
+      public Void getResult() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
+        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
+          throw new java.lang.IllegalStateException("Method call not finished!");
+        }
+        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
+        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
+        (new Client(prot)).recv_evictProcess();
+        return null;
+      }
+    }
+
+    @Override
+    public void keepProcess(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean> resultHandler) throws org.apache.thrift.TException {
+      checkReady();
+      keepProcess_call method_call = new keepProcess_call(process, resultHandler, this, ___protocolFactory, ___transport);
+      this.___currentMethod = method_call;
+      ___manager.call(method_call);
+    }
+
+    public static class keepProcess_call extends org.apache.thrift.async.TAsyncMethodCall<java.lang.Boolean> {
+      private org.apache.zeppelin.clustering.rpc.wire.ProcessRef process;
+      public keepProcess_call(org.apache.zeppelin.clustering.rpc.wire.ProcessRef process, org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+        super(client, protocolFactory, transport, resultHandler, false);
+        this.process = process;
+      }
+
+      @Override
+      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
+        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("keepProcess", org.apache.thrift.protocol.TMessageType.CALL, 0));
+        keepProcess_args args = new keepProcess_args();
+        args.setProcess(process);
+        args.write(prot);
+        prot.writeMessageEnd();
+      }
+
+      @Override
+      public java.lang.Boolean getResult() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
+        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
+          throw new java.lang.IllegalStateException("Method call not finished!");
+        }
+        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
+        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
+        return (new Client(prot)).recv_keepProcess();
+      }
+    }
+
+    @Override
     public void noteJobs(org.apache.thrift.async.AsyncMethodCallback<java.lang.String> resultHandler) throws org.apache.thrift.TException {
       checkReady();
       noteJobs_call method_call = new noteJobs_call(resultHandler, this, ___protocolFactory, ___transport);
@@ -1251,6 +1543,10 @@ public class ClusterService {
       processMap.put("lockPaths", new lockPaths());
       processMap.put("restAnswer", new restAnswer());
       processMap.put("fire", new fire());
+      processMap.put("askUsage", new askUsage());
+      processMap.put("releaseRuns", new releaseRuns());
+      processMap.put("evictProcess", new evictProcess());
+      processMap.put("keepProcess", new keepProcess());
       processMap.put("noteJobs", new noteJobs());
       processMap.put("jobsChanged", new jobsChanged());
       processMap.put("search", new search());
@@ -1561,6 +1857,155 @@ public class ClusterService {
         fire_result result = getEmptyResultInstance();
         try {
           iface.fire(args.noteId, args.scheduledMillis);
+        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+          result.unavailable = unavailable;
+        }
+        return result;
+      }
+    }
+
+    public static class askUsage<I extends Iface> extends org.apache.thrift.ProcessFunction<I, askUsage_args, askUsage_result> {
+      public askUsage() {
+        super("askUsage");
+      }
+
+      @Override
+      public askUsage_args getEmptyArgsInstance() {
+        return new askUsage_args();
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      protected boolean rethrowUnhandledExceptions() {
+        return false;
+      }
+
+      @Override
+      public askUsage_result getEmptyResultInstance() {
+        return new askUsage_result();
+      }
+
+      @Override
+      public askUsage_result getResult(I iface, askUsage_args args) throws org.apache.thrift.TException {
+        askUsage_result result = getEmptyResultInstance();
+        try {
+          result.success = iface.askUsage(args.process, args.hold);
+        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+          result.unavailable = unavailable;
+        }
+        return result;
+      }
+    }
+
+    public static class releaseRuns<I extends Iface> extends org.apache.thrift.ProcessFunction<I, releaseRuns_args, releaseRuns_result> {
+      public releaseRuns() {
+        super("releaseRuns");
+      }
+
+      @Override
+      public releaseRuns_args getEmptyArgsInstance() {
+        return new releaseRuns_args();
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      protected boolean rethrowUnhandledExceptions() {
+        return false;
+      }
+
+      @Override
+      public releaseRuns_result getEmptyResultInstance() {
+        return new releaseRuns_result();
+      }
+
+      @Override
+      public releaseRuns_result getResult(I iface, releaseRuns_args args) throws org.apache.thrift.TException {
+        releaseRuns_result result = getEmptyResultInstance();
+        try {
+          iface.releaseRuns(args.process, args.stopping);
+        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+          result.unavailable = unavailable;
+        }
+        return result;
+      }
+    }
+
+    public static class evictProcess<I extends Iface> extends org.apache.thrift.ProcessFunction<I, evictProcess_args, evictProcess_result> {
+      public evictProcess() {
+        super("evictProcess");
+      }
+
+      @Override
+      public evictProcess_args getEmptyArgsInstance() {
+        return new evictProcess_args();
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      protected boolean rethrowUnhandledExceptions() {
+        return false;
+      }
+
+      @Override
+      public evictProcess_result getEmptyResultInstance() {
+        return new evictProcess_result();
+      }
+
+      @Override
+      public evictProcess_result getResult(I iface, evictProcess_args args) throws org.apache.thrift.TException {
+        evictProcess_result result = getEmptyResultInstance();
+        try {
+          iface.evictProcess(args.process);
+        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+          result.unavailable = unavailable;
+        }
+        return result;
+      }
+    }
+
+    public static class keepProcess<I extends Iface> extends org.apache.thrift.ProcessFunction<I, keepProcess_args, keepProcess_result> {
+      public keepProcess() {
+        super("keepProcess");
+      }
+
+      @Override
+      public keepProcess_args getEmptyArgsInstance() {
+        return new keepProcess_args();
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      protected boolean rethrowUnhandledExceptions() {
+        return false;
+      }
+
+      @Override
+      public keepProcess_result getEmptyResultInstance() {
+        return new keepProcess_result();
+      }
+
+      @Override
+      public keepProcess_result getResult(I iface, keepProcess_args args) throws org.apache.thrift.TException {
+        keepProcess_result result = getEmptyResultInstance();
+        try {
+          result.success = iface.keepProcess(args.process);
+          result.setSuccessIsSet(true);
         } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
           result.unavailable = unavailable;
         }
@@ -1893,6 +2338,10 @@ public class ClusterService {
       processMap.put("lockPaths", new lockPaths());
       processMap.put("restAnswer", new restAnswer());
       processMap.put("fire", new fire());
+      processMap.put("askUsage", new askUsage());
+      processMap.put("releaseRuns", new releaseRuns());
+      processMap.put("evictProcess", new evictProcess());
+      processMap.put("keepProcess", new keepProcess());
       processMap.put("noteJobs", new noteJobs());
       processMap.put("jobsChanged", new jobsChanged());
       processMap.put("search", new search());
@@ -2525,6 +2974,309 @@ public class ClusterService {
       @Override
       public void start(I iface, fire_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
         iface.fire(args.noteId, args.scheduledMillis,resultHandler);
+      }
+    }
+
+    public static class askUsage<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, askUsage_args, ProcessUsage, askUsage_result> {
+      public askUsage() {
+        super("askUsage");
+      }
+
+      @Override
+      public askUsage_result getEmptyResultInstance() {
+        return new askUsage_result();
+      }
+
+      @Override
+      public askUsage_args getEmptyArgsInstance() {
+        return new askUsage_args();
+      }
+
+      @Override
+      public org.apache.thrift.async.AsyncMethodCallback<ProcessUsage> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
+        final org.apache.thrift.AsyncProcessFunction fcall = this;
+        return new org.apache.thrift.async.AsyncMethodCallback<ProcessUsage>() { 
+          @Override
+          public void onComplete(ProcessUsage o) {
+            askUsage_result result = new askUsage_result();
+            result.success = o;
+            try {
+              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
+            } catch (org.apache.thrift.transport.TTransportException e) {
+              _LOGGER.error("TTransportException writing to internal frame buffer", e);
+              fb.close();
+            } catch (java.lang.Exception e) {
+              _LOGGER.error("Exception writing to internal frame buffer", e);
+              onError(e);
+            }
+          }
+          @Override
+          public void onError(java.lang.Exception e) {
+            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
+            org.apache.thrift.TSerializable msg;
+            askUsage_result result = new askUsage_result();
+            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
+              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
+              result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
+              _LOGGER.error("TTransportException inside handler", e);
+              fb.close();
+              return;
+            } else if (e instanceof org.apache.thrift.TApplicationException) {
+              _LOGGER.error("TApplicationException inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = (org.apache.thrift.TApplicationException)e;
+            } else {
+              _LOGGER.error("Exception inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
+            }
+            try {
+              fcall.sendResponse(fb,msg,msgType,seqid);
+            } catch (java.lang.Exception ex) {
+              _LOGGER.error("Exception writing to internal frame buffer", ex);
+              fb.close();
+            }
+          }
+        };
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      public void start(I iface, askUsage_args args, org.apache.thrift.async.AsyncMethodCallback<ProcessUsage> resultHandler) throws org.apache.thrift.TException {
+        iface.askUsage(args.process, args.hold,resultHandler);
+      }
+    }
+
+    public static class releaseRuns<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, releaseRuns_args, Void, releaseRuns_result> {
+      public releaseRuns() {
+        super("releaseRuns");
+      }
+
+      @Override
+      public releaseRuns_result getEmptyResultInstance() {
+        return new releaseRuns_result();
+      }
+
+      @Override
+      public releaseRuns_args getEmptyArgsInstance() {
+        return new releaseRuns_args();
+      }
+
+      @Override
+      public org.apache.thrift.async.AsyncMethodCallback<Void> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
+        final org.apache.thrift.AsyncProcessFunction fcall = this;
+        return new org.apache.thrift.async.AsyncMethodCallback<Void>() { 
+          @Override
+          public void onComplete(Void o) {
+            releaseRuns_result result = new releaseRuns_result();
+            try {
+              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
+            } catch (org.apache.thrift.transport.TTransportException e) {
+              _LOGGER.error("TTransportException writing to internal frame buffer", e);
+              fb.close();
+            } catch (java.lang.Exception e) {
+              _LOGGER.error("Exception writing to internal frame buffer", e);
+              onError(e);
+            }
+          }
+          @Override
+          public void onError(java.lang.Exception e) {
+            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
+            org.apache.thrift.TSerializable msg;
+            releaseRuns_result result = new releaseRuns_result();
+            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
+              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
+              result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
+              _LOGGER.error("TTransportException inside handler", e);
+              fb.close();
+              return;
+            } else if (e instanceof org.apache.thrift.TApplicationException) {
+              _LOGGER.error("TApplicationException inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = (org.apache.thrift.TApplicationException)e;
+            } else {
+              _LOGGER.error("Exception inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
+            }
+            try {
+              fcall.sendResponse(fb,msg,msgType,seqid);
+            } catch (java.lang.Exception ex) {
+              _LOGGER.error("Exception writing to internal frame buffer", ex);
+              fb.close();
+            }
+          }
+        };
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      public void start(I iface, releaseRuns_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+        iface.releaseRuns(args.process, args.stopping,resultHandler);
+      }
+    }
+
+    public static class evictProcess<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, evictProcess_args, Void, evictProcess_result> {
+      public evictProcess() {
+        super("evictProcess");
+      }
+
+      @Override
+      public evictProcess_result getEmptyResultInstance() {
+        return new evictProcess_result();
+      }
+
+      @Override
+      public evictProcess_args getEmptyArgsInstance() {
+        return new evictProcess_args();
+      }
+
+      @Override
+      public org.apache.thrift.async.AsyncMethodCallback<Void> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
+        final org.apache.thrift.AsyncProcessFunction fcall = this;
+        return new org.apache.thrift.async.AsyncMethodCallback<Void>() { 
+          @Override
+          public void onComplete(Void o) {
+            evictProcess_result result = new evictProcess_result();
+            try {
+              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
+            } catch (org.apache.thrift.transport.TTransportException e) {
+              _LOGGER.error("TTransportException writing to internal frame buffer", e);
+              fb.close();
+            } catch (java.lang.Exception e) {
+              _LOGGER.error("Exception writing to internal frame buffer", e);
+              onError(e);
+            }
+          }
+          @Override
+          public void onError(java.lang.Exception e) {
+            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
+            org.apache.thrift.TSerializable msg;
+            evictProcess_result result = new evictProcess_result();
+            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
+              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
+              result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
+              _LOGGER.error("TTransportException inside handler", e);
+              fb.close();
+              return;
+            } else if (e instanceof org.apache.thrift.TApplicationException) {
+              _LOGGER.error("TApplicationException inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = (org.apache.thrift.TApplicationException)e;
+            } else {
+              _LOGGER.error("Exception inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
+            }
+            try {
+              fcall.sendResponse(fb,msg,msgType,seqid);
+            } catch (java.lang.Exception ex) {
+              _LOGGER.error("Exception writing to internal frame buffer", ex);
+              fb.close();
+            }
+          }
+        };
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      public void start(I iface, evictProcess_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+        iface.evictProcess(args.process,resultHandler);
+      }
+    }
+
+    public static class keepProcess<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, keepProcess_args, java.lang.Boolean, keepProcess_result> {
+      public keepProcess() {
+        super("keepProcess");
+      }
+
+      @Override
+      public keepProcess_result getEmptyResultInstance() {
+        return new keepProcess_result();
+      }
+
+      @Override
+      public keepProcess_args getEmptyArgsInstance() {
+        return new keepProcess_args();
+      }
+
+      @Override
+      public org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
+        final org.apache.thrift.AsyncProcessFunction fcall = this;
+        return new org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean>() { 
+          @Override
+          public void onComplete(java.lang.Boolean o) {
+            keepProcess_result result = new keepProcess_result();
+            result.success = o;
+            result.setSuccessIsSet(true);
+            try {
+              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
+            } catch (org.apache.thrift.transport.TTransportException e) {
+              _LOGGER.error("TTransportException writing to internal frame buffer", e);
+              fb.close();
+            } catch (java.lang.Exception e) {
+              _LOGGER.error("Exception writing to internal frame buffer", e);
+              onError(e);
+            }
+          }
+          @Override
+          public void onError(java.lang.Exception e) {
+            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
+            org.apache.thrift.TSerializable msg;
+            keepProcess_result result = new keepProcess_result();
+            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
+              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
+              result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
+              _LOGGER.error("TTransportException inside handler", e);
+              fb.close();
+              return;
+            } else if (e instanceof org.apache.thrift.TApplicationException) {
+              _LOGGER.error("TApplicationException inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = (org.apache.thrift.TApplicationException)e;
+            } else {
+              _LOGGER.error("Exception inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
+            }
+            try {
+              fcall.sendResponse(fb,msg,msgType,seqid);
+            } catch (java.lang.Exception ex) {
+              _LOGGER.error("Exception writing to internal frame buffer", ex);
+              fb.close();
+            }
+          }
+        };
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      public void start(I iface, keepProcess_args args, org.apache.thrift.async.AsyncMethodCallback<java.lang.Boolean> resultHandler) throws org.apache.thrift.TException {
+        iface.keepProcess(args.process,resultHandler);
       }
     }
 
@@ -8234,13 +8986,13 @@ public class ClusterService {
               case 2: // NOTE_IDS
                 if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                   {
-                    org.apache.thrift.protocol.TList _list28 = iprot.readListBegin();
-                    struct.noteIds = new java.util.ArrayList<java.lang.String>(_list28.size);
-                    @org.apache.thrift.annotation.Nullable java.lang.String _elem29;
-                    for (int _i30 = 0; _i30 < _list28.size; ++_i30)
+                    org.apache.thrift.protocol.TList _list44 = iprot.readListBegin();
+                    struct.noteIds = new java.util.ArrayList<java.lang.String>(_list44.size);
+                    @org.apache.thrift.annotation.Nullable java.lang.String _elem45;
+                    for (int _i46 = 0; _i46 < _list44.size; ++_i46)
                     {
-                      _elem29 = iprot.readString();
-                      struct.noteIds.add(_elem29);
+                      _elem45 = iprot.readString();
+                      struct.noteIds.add(_elem45);
                     }
                     iprot.readListEnd();
                   }
@@ -8275,9 +9027,9 @@ public class ClusterService {
           oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-            for (java.lang.String _iter31 : struct.noteIds)
+            for (java.lang.String _iter47 : struct.noteIds)
             {
-              oprot.writeString(_iter31);
+              oprot.writeString(_iter47);
             }
             oprot.writeListEnd();
           }
@@ -8315,9 +9067,9 @@ public class ClusterService {
         if (struct.isSetNoteIds()) {
           {
             oprot.writeI32(struct.noteIds.size());
-            for (java.lang.String _iter32 : struct.noteIds)
+            for (java.lang.String _iter48 : struct.noteIds)
             {
-              oprot.writeString(_iter32);
+              oprot.writeString(_iter48);
             }
           }
         }
@@ -8335,13 +9087,13 @@ public class ClusterService {
           }
           if (incoming.get(1)) {
             {
-              org.apache.thrift.protocol.TList _list33 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-              struct.noteIds = new java.util.ArrayList<java.lang.String>(_list33.size);
-              @org.apache.thrift.annotation.Nullable java.lang.String _elem34;
-              for (int _i35 = 0; _i35 < _list33.size; ++_i35)
+              org.apache.thrift.protocol.TList _list49 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+              struct.noteIds = new java.util.ArrayList<java.lang.String>(_list49.size);
+              @org.apache.thrift.annotation.Nullable java.lang.String _elem50;
+              for (int _i51 = 0; _i51 < _list49.size; ++_i51)
               {
-                _elem34 = iprot.readString();
-                struct.noteIds.add(_elem34);
+                _elem50 = iprot.readString();
+                struct.noteIds.add(_elem50);
               }
             }
             struct.setNoteIdsIsSet(true);
@@ -10607,6 +11359,3554 @@ public class ClusterService {
           org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
           java.util.BitSet incoming = iprot.readBitSet(1);
           if (incoming.get(0)) {
+            struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+            struct.unavailable.read(iprot);
+            struct.setUnavailableIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class askUsage_args implements org.apache.thrift.TBase<askUsage_args, askUsage_args._Fields>, java.io.Serializable, Cloneable, Comparable<askUsage_args>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("askUsage_args");
+
+    private static final org.apache.thrift.protocol.TField PROCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("process", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+    private static final org.apache.thrift.protocol.TField HOLD_FIELD_DESC = new org.apache.thrift.protocol.TField("hold", org.apache.thrift.protocol.TType.BOOL, (short)2);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new askUsage_argsStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new askUsage_argsTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process; // required
+    private boolean hold; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      PROCESS((short)1, "process"),
+      HOLD((short)2, "hold");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // PROCESS
+            return PROCESS;
+          case 2: // HOLD
+            return HOLD;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    private static final int __HOLD_ISSET_ID = 0;
+    private byte __isset_bitfield = 0;
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.PROCESS, new org.apache.thrift.meta_data.FieldMetaData("process", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.ProcessRef.class)));
+      tmpMap.put(_Fields.HOLD, new org.apache.thrift.meta_data.FieldMetaData("hold", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(askUsage_args.class, metaDataMap);
+    }
+
+    public askUsage_args() {
+    }
+
+    public askUsage_args(
+      org.apache.zeppelin.clustering.rpc.wire.ProcessRef process,
+      boolean hold)
+    {
+      this();
+      this.process = process;
+      this.hold = hold;
+      setHoldIsSet(true);
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public askUsage_args(askUsage_args other) {
+      __isset_bitfield = other.__isset_bitfield;
+      if (other.isSetProcess()) {
+        this.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef(other.process);
+      }
+      this.hold = other.hold;
+    }
+
+    @Override
+    public askUsage_args deepCopy() {
+      return new askUsage_args(this);
+    }
+
+    @Override
+    public void clear() {
+      this.process = null;
+      setHoldIsSet(false);
+      this.hold = false;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.ProcessRef getProcess() {
+      return this.process;
+    }
+
+    public askUsage_args setProcess(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) {
+      this.process = process;
+      return this;
+    }
+
+    public void unsetProcess() {
+      this.process = null;
+    }
+
+    /** Returns true if field process is set (has been assigned a value) and false otherwise */
+    public boolean isSetProcess() {
+      return this.process != null;
+    }
+
+    public void setProcessIsSet(boolean value) {
+      if (!value) {
+        this.process = null;
+      }
+    }
+
+    public boolean isHold() {
+      return this.hold;
+    }
+
+    public askUsage_args setHold(boolean hold) {
+      this.hold = hold;
+      setHoldIsSet(true);
+      return this;
+    }
+
+    public void unsetHold() {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __HOLD_ISSET_ID);
+    }
+
+    /** Returns true if field hold is set (has been assigned a value) and false otherwise */
+    public boolean isSetHold() {
+      return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __HOLD_ISSET_ID);
+    }
+
+    public void setHoldIsSet(boolean value) {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __HOLD_ISSET_ID, value);
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case PROCESS:
+        if (value == null) {
+          unsetProcess();
+        } else {
+          setProcess((org.apache.zeppelin.clustering.rpc.wire.ProcessRef)value);
+        }
+        break;
+
+      case HOLD:
+        if (value == null) {
+          unsetHold();
+        } else {
+          setHold((java.lang.Boolean)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case PROCESS:
+        return getProcess();
+
+      case HOLD:
+        return isHold();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case PROCESS:
+        return isSetProcess();
+      case HOLD:
+        return isSetHold();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof askUsage_args)
+        return this.equals((askUsage_args)that);
+      return false;
+    }
+
+    public boolean equals(askUsage_args that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_process = true && this.isSetProcess();
+      boolean that_present_process = true && that.isSetProcess();
+      if (this_present_process || that_present_process) {
+        if (!(this_present_process && that_present_process))
+          return false;
+        if (!this.process.equals(that.process))
+          return false;
+      }
+
+      boolean this_present_hold = true;
+      boolean that_present_hold = true;
+      if (this_present_hold || that_present_hold) {
+        if (!(this_present_hold && that_present_hold))
+          return false;
+        if (this.hold != that.hold)
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetProcess()) ? 131071 : 524287);
+      if (isSetProcess())
+        hashCode = hashCode * 8191 + process.hashCode();
+
+      hashCode = hashCode * 8191 + ((hold) ? 131071 : 524287);
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(askUsage_args other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetProcess(), other.isSetProcess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetProcess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.process, other.process);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetHold(), other.isSetHold());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetHold()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.hold, other.hold);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    @Override
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+    }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("askUsage_args(");
+      boolean first = true;
+
+      sb.append("process:");
+      if (this.process == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.process);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("hold:");
+      sb.append(this.hold);
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+      if (process != null) {
+        process.validate();
+      }
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        // it doesn't seem like you should have to do this, but java serialization is wacky, and doesn't call the default constructor.
+        __isset_bitfield = 0;
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class askUsage_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public askUsage_argsStandardScheme getScheme() {
+        return new askUsage_argsStandardScheme();
+      }
+    }
+
+    private static class askUsage_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<askUsage_args> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, askUsage_args struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // PROCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+                  struct.process.read(iprot);
+                  struct.setProcessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              case 2: // HOLD
+                if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                  struct.hold = iprot.readBool();
+                  struct.setHoldIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, askUsage_args struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.process != null) {
+          oprot.writeFieldBegin(PROCESS_FIELD_DESC);
+          struct.process.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldBegin(HOLD_FIELD_DESC);
+        oprot.writeBool(struct.hold);
+        oprot.writeFieldEnd();
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class askUsage_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public askUsage_argsTupleScheme getScheme() {
+        return new askUsage_argsTupleScheme();
+      }
+    }
+
+    private static class askUsage_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<askUsage_args> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, askUsage_args struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetProcess()) {
+          optionals.set(0);
+        }
+        if (struct.isSetHold()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetProcess()) {
+          struct.process.write(oprot);
+        }
+        if (struct.isSetHold()) {
+          oprot.writeBool(struct.hold);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, askUsage_args struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(2);
+          if (incoming.get(0)) {
+            struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+            struct.process.read(iprot);
+            struct.setProcessIsSet(true);
+          }
+          if (incoming.get(1)) {
+            struct.hold = iprot.readBool();
+            struct.setHoldIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class askUsage_result implements org.apache.thrift.TBase<askUsage_result, askUsage_result._Fields>, java.io.Serializable, Cloneable, Comparable<askUsage_result>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("askUsage_result");
+
+    private static final org.apache.thrift.protocol.TField SUCCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("success", org.apache.thrift.protocol.TType.STRUCT, (short)0);
+    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new askUsage_resultStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new askUsage_resultTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable ProcessUsage success; // required
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      SUCCESS((short)0, "success"),
+      UNAVAILABLE((short)1, "unavailable");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 0: // SUCCESS
+            return SUCCESS;
+          case 1: // UNAVAILABLE
+            return UNAVAILABLE;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.SUCCESS, new org.apache.thrift.meta_data.FieldMetaData("success", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessUsage.class)));
+      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(askUsage_result.class, metaDataMap);
+    }
+
+    public askUsage_result() {
+    }
+
+    public askUsage_result(
+      ProcessUsage success,
+      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
+    {
+      this();
+      this.success = success;
+      this.unavailable = unavailable;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public askUsage_result(askUsage_result other) {
+      if (other.isSetSuccess()) {
+        this.success = new ProcessUsage(other.success);
+      }
+      if (other.isSetUnavailable()) {
+        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
+      }
+    }
+
+    @Override
+    public askUsage_result deepCopy() {
+      return new askUsage_result(this);
+    }
+
+    @Override
+    public void clear() {
+      this.success = null;
+      this.unavailable = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public ProcessUsage getSuccess() {
+      return this.success;
+    }
+
+    public askUsage_result setSuccess(@org.apache.thrift.annotation.Nullable ProcessUsage success) {
+      this.success = success;
+      return this;
+    }
+
+    public void unsetSuccess() {
+      this.success = null;
+    }
+
+    /** Returns true if field success is set (has been assigned a value) and false otherwise */
+    public boolean isSetSuccess() {
+      return this.success != null;
+    }
+
+    public void setSuccessIsSet(boolean value) {
+      if (!value) {
+        this.success = null;
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
+      return this.unavailable;
+    }
+
+    public askUsage_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+      this.unavailable = unavailable;
+      return this;
+    }
+
+    public void unsetUnavailable() {
+      this.unavailable = null;
+    }
+
+    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
+    public boolean isSetUnavailable() {
+      return this.unavailable != null;
+    }
+
+    public void setUnavailableIsSet(boolean value) {
+      if (!value) {
+        this.unavailable = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case SUCCESS:
+        if (value == null) {
+          unsetSuccess();
+        } else {
+          setSuccess((ProcessUsage)value);
+        }
+        break;
+
+      case UNAVAILABLE:
+        if (value == null) {
+          unsetUnavailable();
+        } else {
+          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case SUCCESS:
+        return getSuccess();
+
+      case UNAVAILABLE:
+        return getUnavailable();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case SUCCESS:
+        return isSetSuccess();
+      case UNAVAILABLE:
+        return isSetUnavailable();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof askUsage_result)
+        return this.equals((askUsage_result)that);
+      return false;
+    }
+
+    public boolean equals(askUsage_result that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_success = true && this.isSetSuccess();
+      boolean that_present_success = true && that.isSetSuccess();
+      if (this_present_success || that_present_success) {
+        if (!(this_present_success && that_present_success))
+          return false;
+        if (!this.success.equals(that.success))
+          return false;
+      }
+
+      boolean this_present_unavailable = true && this.isSetUnavailable();
+      boolean that_present_unavailable = true && that.isSetUnavailable();
+      if (this_present_unavailable || that_present_unavailable) {
+        if (!(this_present_unavailable && that_present_unavailable))
+          return false;
+        if (!this.unavailable.equals(that.unavailable))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetSuccess()) ? 131071 : 524287);
+      if (isSetSuccess())
+        hashCode = hashCode * 8191 + success.hashCode();
+
+      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
+      if (isSetUnavailable())
+        hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(askUsage_result other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetSuccess(), other.isSetSuccess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetSuccess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.success, other.success);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetUnavailable()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+      }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("askUsage_result(");
+      boolean first = true;
+
+      sb.append("success:");
+      if (this.success == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.success);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("unavailable:");
+      if (this.unavailable == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.unavailable);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+      if (success != null) {
+        success.validate();
+      }
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class askUsage_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public askUsage_resultStandardScheme getScheme() {
+        return new askUsage_resultStandardScheme();
+      }
+    }
+
+    private static class askUsage_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<askUsage_result> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, askUsage_result struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 0: // SUCCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.success = new ProcessUsage();
+                  struct.success.read(iprot);
+                  struct.setSuccessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              case 1: // UNAVAILABLE
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+                  struct.unavailable.read(iprot);
+                  struct.setUnavailableIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, askUsage_result struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.success != null) {
+          oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
+          struct.success.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        if (struct.unavailable != null) {
+          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
+          struct.unavailable.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class askUsage_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public askUsage_resultTupleScheme getScheme() {
+        return new askUsage_resultTupleScheme();
+      }
+    }
+
+    private static class askUsage_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<askUsage_result> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, askUsage_result struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetSuccess()) {
+          optionals.set(0);
+        }
+        if (struct.isSetUnavailable()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetSuccess()) {
+          struct.success.write(oprot);
+        }
+        if (struct.isSetUnavailable()) {
+          struct.unavailable.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, askUsage_result struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(2);
+          if (incoming.get(0)) {
+            struct.success = new ProcessUsage();
+            struct.success.read(iprot);
+            struct.setSuccessIsSet(true);
+          }
+          if (incoming.get(1)) {
+            struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+            struct.unavailable.read(iprot);
+            struct.setUnavailableIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class releaseRuns_args implements org.apache.thrift.TBase<releaseRuns_args, releaseRuns_args._Fields>, java.io.Serializable, Cloneable, Comparable<releaseRuns_args>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("releaseRuns_args");
+
+    private static final org.apache.thrift.protocol.TField PROCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("process", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+    private static final org.apache.thrift.protocol.TField STOPPING_FIELD_DESC = new org.apache.thrift.protocol.TField("stopping", org.apache.thrift.protocol.TType.BOOL, (short)2);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new releaseRuns_argsStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new releaseRuns_argsTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process; // required
+    private boolean stopping; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      PROCESS((short)1, "process"),
+      STOPPING((short)2, "stopping");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // PROCESS
+            return PROCESS;
+          case 2: // STOPPING
+            return STOPPING;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    private static final int __STOPPING_ISSET_ID = 0;
+    private byte __isset_bitfield = 0;
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.PROCESS, new org.apache.thrift.meta_data.FieldMetaData("process", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.ProcessRef.class)));
+      tmpMap.put(_Fields.STOPPING, new org.apache.thrift.meta_data.FieldMetaData("stopping", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(releaseRuns_args.class, metaDataMap);
+    }
+
+    public releaseRuns_args() {
+    }
+
+    public releaseRuns_args(
+      org.apache.zeppelin.clustering.rpc.wire.ProcessRef process,
+      boolean stopping)
+    {
+      this();
+      this.process = process;
+      this.stopping = stopping;
+      setStoppingIsSet(true);
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public releaseRuns_args(releaseRuns_args other) {
+      __isset_bitfield = other.__isset_bitfield;
+      if (other.isSetProcess()) {
+        this.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef(other.process);
+      }
+      this.stopping = other.stopping;
+    }
+
+    @Override
+    public releaseRuns_args deepCopy() {
+      return new releaseRuns_args(this);
+    }
+
+    @Override
+    public void clear() {
+      this.process = null;
+      setStoppingIsSet(false);
+      this.stopping = false;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.ProcessRef getProcess() {
+      return this.process;
+    }
+
+    public releaseRuns_args setProcess(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) {
+      this.process = process;
+      return this;
+    }
+
+    public void unsetProcess() {
+      this.process = null;
+    }
+
+    /** Returns true if field process is set (has been assigned a value) and false otherwise */
+    public boolean isSetProcess() {
+      return this.process != null;
+    }
+
+    public void setProcessIsSet(boolean value) {
+      if (!value) {
+        this.process = null;
+      }
+    }
+
+    public boolean isStopping() {
+      return this.stopping;
+    }
+
+    public releaseRuns_args setStopping(boolean stopping) {
+      this.stopping = stopping;
+      setStoppingIsSet(true);
+      return this;
+    }
+
+    public void unsetStopping() {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __STOPPING_ISSET_ID);
+    }
+
+    /** Returns true if field stopping is set (has been assigned a value) and false otherwise */
+    public boolean isSetStopping() {
+      return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __STOPPING_ISSET_ID);
+    }
+
+    public void setStoppingIsSet(boolean value) {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __STOPPING_ISSET_ID, value);
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case PROCESS:
+        if (value == null) {
+          unsetProcess();
+        } else {
+          setProcess((org.apache.zeppelin.clustering.rpc.wire.ProcessRef)value);
+        }
+        break;
+
+      case STOPPING:
+        if (value == null) {
+          unsetStopping();
+        } else {
+          setStopping((java.lang.Boolean)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case PROCESS:
+        return getProcess();
+
+      case STOPPING:
+        return isStopping();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case PROCESS:
+        return isSetProcess();
+      case STOPPING:
+        return isSetStopping();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof releaseRuns_args)
+        return this.equals((releaseRuns_args)that);
+      return false;
+    }
+
+    public boolean equals(releaseRuns_args that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_process = true && this.isSetProcess();
+      boolean that_present_process = true && that.isSetProcess();
+      if (this_present_process || that_present_process) {
+        if (!(this_present_process && that_present_process))
+          return false;
+        if (!this.process.equals(that.process))
+          return false;
+      }
+
+      boolean this_present_stopping = true;
+      boolean that_present_stopping = true;
+      if (this_present_stopping || that_present_stopping) {
+        if (!(this_present_stopping && that_present_stopping))
+          return false;
+        if (this.stopping != that.stopping)
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetProcess()) ? 131071 : 524287);
+      if (isSetProcess())
+        hashCode = hashCode * 8191 + process.hashCode();
+
+      hashCode = hashCode * 8191 + ((stopping) ? 131071 : 524287);
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(releaseRuns_args other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetProcess(), other.isSetProcess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetProcess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.process, other.process);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetStopping(), other.isSetStopping());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetStopping()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.stopping, other.stopping);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    @Override
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+    }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("releaseRuns_args(");
+      boolean first = true;
+
+      sb.append("process:");
+      if (this.process == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.process);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("stopping:");
+      sb.append(this.stopping);
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+      if (process != null) {
+        process.validate();
+      }
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        // it doesn't seem like you should have to do this, but java serialization is wacky, and doesn't call the default constructor.
+        __isset_bitfield = 0;
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class releaseRuns_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public releaseRuns_argsStandardScheme getScheme() {
+        return new releaseRuns_argsStandardScheme();
+      }
+    }
+
+    private static class releaseRuns_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<releaseRuns_args> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, releaseRuns_args struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // PROCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+                  struct.process.read(iprot);
+                  struct.setProcessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              case 2: // STOPPING
+                if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                  struct.stopping = iprot.readBool();
+                  struct.setStoppingIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, releaseRuns_args struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.process != null) {
+          oprot.writeFieldBegin(PROCESS_FIELD_DESC);
+          struct.process.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldBegin(STOPPING_FIELD_DESC);
+        oprot.writeBool(struct.stopping);
+        oprot.writeFieldEnd();
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class releaseRuns_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public releaseRuns_argsTupleScheme getScheme() {
+        return new releaseRuns_argsTupleScheme();
+      }
+    }
+
+    private static class releaseRuns_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<releaseRuns_args> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, releaseRuns_args struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetProcess()) {
+          optionals.set(0);
+        }
+        if (struct.isSetStopping()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetProcess()) {
+          struct.process.write(oprot);
+        }
+        if (struct.isSetStopping()) {
+          oprot.writeBool(struct.stopping);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, releaseRuns_args struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(2);
+          if (incoming.get(0)) {
+            struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+            struct.process.read(iprot);
+            struct.setProcessIsSet(true);
+          }
+          if (incoming.get(1)) {
+            struct.stopping = iprot.readBool();
+            struct.setStoppingIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class releaseRuns_result implements org.apache.thrift.TBase<releaseRuns_result, releaseRuns_result._Fields>, java.io.Serializable, Cloneable, Comparable<releaseRuns_result>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("releaseRuns_result");
+
+    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new releaseRuns_resultStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new releaseRuns_resultTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      UNAVAILABLE((short)1, "unavailable");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // UNAVAILABLE
+            return UNAVAILABLE;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(releaseRuns_result.class, metaDataMap);
+    }
+
+    public releaseRuns_result() {
+    }
+
+    public releaseRuns_result(
+      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
+    {
+      this();
+      this.unavailable = unavailable;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public releaseRuns_result(releaseRuns_result other) {
+      if (other.isSetUnavailable()) {
+        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
+      }
+    }
+
+    @Override
+    public releaseRuns_result deepCopy() {
+      return new releaseRuns_result(this);
+    }
+
+    @Override
+    public void clear() {
+      this.unavailable = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
+      return this.unavailable;
+    }
+
+    public releaseRuns_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+      this.unavailable = unavailable;
+      return this;
+    }
+
+    public void unsetUnavailable() {
+      this.unavailable = null;
+    }
+
+    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
+    public boolean isSetUnavailable() {
+      return this.unavailable != null;
+    }
+
+    public void setUnavailableIsSet(boolean value) {
+      if (!value) {
+        this.unavailable = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case UNAVAILABLE:
+        if (value == null) {
+          unsetUnavailable();
+        } else {
+          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case UNAVAILABLE:
+        return getUnavailable();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case UNAVAILABLE:
+        return isSetUnavailable();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof releaseRuns_result)
+        return this.equals((releaseRuns_result)that);
+      return false;
+    }
+
+    public boolean equals(releaseRuns_result that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_unavailable = true && this.isSetUnavailable();
+      boolean that_present_unavailable = true && that.isSetUnavailable();
+      if (this_present_unavailable || that_present_unavailable) {
+        if (!(this_present_unavailable && that_present_unavailable))
+          return false;
+        if (!this.unavailable.equals(that.unavailable))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
+      if (isSetUnavailable())
+        hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(releaseRuns_result other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetUnavailable()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+      }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("releaseRuns_result(");
+      boolean first = true;
+
+      sb.append("unavailable:");
+      if (this.unavailable == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.unavailable);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class releaseRuns_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public releaseRuns_resultStandardScheme getScheme() {
+        return new releaseRuns_resultStandardScheme();
+      }
+    }
+
+    private static class releaseRuns_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<releaseRuns_result> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, releaseRuns_result struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // UNAVAILABLE
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+                  struct.unavailable.read(iprot);
+                  struct.setUnavailableIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, releaseRuns_result struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.unavailable != null) {
+          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
+          struct.unavailable.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class releaseRuns_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public releaseRuns_resultTupleScheme getScheme() {
+        return new releaseRuns_resultTupleScheme();
+      }
+    }
+
+    private static class releaseRuns_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<releaseRuns_result> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, releaseRuns_result struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetUnavailable()) {
+          optionals.set(0);
+        }
+        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetUnavailable()) {
+          struct.unavailable.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, releaseRuns_result struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(1);
+          if (incoming.get(0)) {
+            struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+            struct.unavailable.read(iprot);
+            struct.setUnavailableIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class evictProcess_args implements org.apache.thrift.TBase<evictProcess_args, evictProcess_args._Fields>, java.io.Serializable, Cloneable, Comparable<evictProcess_args>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("evictProcess_args");
+
+    private static final org.apache.thrift.protocol.TField PROCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("process", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new evictProcess_argsStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new evictProcess_argsTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      PROCESS((short)1, "process");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // PROCESS
+            return PROCESS;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.PROCESS, new org.apache.thrift.meta_data.FieldMetaData("process", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.ProcessRef.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(evictProcess_args.class, metaDataMap);
+    }
+
+    public evictProcess_args() {
+    }
+
+    public evictProcess_args(
+      org.apache.zeppelin.clustering.rpc.wire.ProcessRef process)
+    {
+      this();
+      this.process = process;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public evictProcess_args(evictProcess_args other) {
+      if (other.isSetProcess()) {
+        this.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef(other.process);
+      }
+    }
+
+    @Override
+    public evictProcess_args deepCopy() {
+      return new evictProcess_args(this);
+    }
+
+    @Override
+    public void clear() {
+      this.process = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.ProcessRef getProcess() {
+      return this.process;
+    }
+
+    public evictProcess_args setProcess(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) {
+      this.process = process;
+      return this;
+    }
+
+    public void unsetProcess() {
+      this.process = null;
+    }
+
+    /** Returns true if field process is set (has been assigned a value) and false otherwise */
+    public boolean isSetProcess() {
+      return this.process != null;
+    }
+
+    public void setProcessIsSet(boolean value) {
+      if (!value) {
+        this.process = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case PROCESS:
+        if (value == null) {
+          unsetProcess();
+        } else {
+          setProcess((org.apache.zeppelin.clustering.rpc.wire.ProcessRef)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case PROCESS:
+        return getProcess();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case PROCESS:
+        return isSetProcess();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof evictProcess_args)
+        return this.equals((evictProcess_args)that);
+      return false;
+    }
+
+    public boolean equals(evictProcess_args that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_process = true && this.isSetProcess();
+      boolean that_present_process = true && that.isSetProcess();
+      if (this_present_process || that_present_process) {
+        if (!(this_present_process && that_present_process))
+          return false;
+        if (!this.process.equals(that.process))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetProcess()) ? 131071 : 524287);
+      if (isSetProcess())
+        hashCode = hashCode * 8191 + process.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(evictProcess_args other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetProcess(), other.isSetProcess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetProcess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.process, other.process);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    @Override
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+    }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("evictProcess_args(");
+      boolean first = true;
+
+      sb.append("process:");
+      if (this.process == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.process);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+      if (process != null) {
+        process.validate();
+      }
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class evictProcess_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public evictProcess_argsStandardScheme getScheme() {
+        return new evictProcess_argsStandardScheme();
+      }
+    }
+
+    private static class evictProcess_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<evictProcess_args> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, evictProcess_args struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // PROCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+                  struct.process.read(iprot);
+                  struct.setProcessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, evictProcess_args struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.process != null) {
+          oprot.writeFieldBegin(PROCESS_FIELD_DESC);
+          struct.process.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class evictProcess_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public evictProcess_argsTupleScheme getScheme() {
+        return new evictProcess_argsTupleScheme();
+      }
+    }
+
+    private static class evictProcess_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<evictProcess_args> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, evictProcess_args struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetProcess()) {
+          optionals.set(0);
+        }
+        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetProcess()) {
+          struct.process.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, evictProcess_args struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(1);
+          if (incoming.get(0)) {
+            struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+            struct.process.read(iprot);
+            struct.setProcessIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class evictProcess_result implements org.apache.thrift.TBase<evictProcess_result, evictProcess_result._Fields>, java.io.Serializable, Cloneable, Comparable<evictProcess_result>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("evictProcess_result");
+
+    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new evictProcess_resultStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new evictProcess_resultTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      UNAVAILABLE((short)1, "unavailable");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // UNAVAILABLE
+            return UNAVAILABLE;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(evictProcess_result.class, metaDataMap);
+    }
+
+    public evictProcess_result() {
+    }
+
+    public evictProcess_result(
+      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
+    {
+      this();
+      this.unavailable = unavailable;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public evictProcess_result(evictProcess_result other) {
+      if (other.isSetUnavailable()) {
+        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
+      }
+    }
+
+    @Override
+    public evictProcess_result deepCopy() {
+      return new evictProcess_result(this);
+    }
+
+    @Override
+    public void clear() {
+      this.unavailable = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
+      return this.unavailable;
+    }
+
+    public evictProcess_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+      this.unavailable = unavailable;
+      return this;
+    }
+
+    public void unsetUnavailable() {
+      this.unavailable = null;
+    }
+
+    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
+    public boolean isSetUnavailable() {
+      return this.unavailable != null;
+    }
+
+    public void setUnavailableIsSet(boolean value) {
+      if (!value) {
+        this.unavailable = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case UNAVAILABLE:
+        if (value == null) {
+          unsetUnavailable();
+        } else {
+          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case UNAVAILABLE:
+        return getUnavailable();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case UNAVAILABLE:
+        return isSetUnavailable();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof evictProcess_result)
+        return this.equals((evictProcess_result)that);
+      return false;
+    }
+
+    public boolean equals(evictProcess_result that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_unavailable = true && this.isSetUnavailable();
+      boolean that_present_unavailable = true && that.isSetUnavailable();
+      if (this_present_unavailable || that_present_unavailable) {
+        if (!(this_present_unavailable && that_present_unavailable))
+          return false;
+        if (!this.unavailable.equals(that.unavailable))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
+      if (isSetUnavailable())
+        hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(evictProcess_result other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetUnavailable()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+      }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("evictProcess_result(");
+      boolean first = true;
+
+      sb.append("unavailable:");
+      if (this.unavailable == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.unavailable);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class evictProcess_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public evictProcess_resultStandardScheme getScheme() {
+        return new evictProcess_resultStandardScheme();
+      }
+    }
+
+    private static class evictProcess_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<evictProcess_result> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, evictProcess_result struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // UNAVAILABLE
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+                  struct.unavailable.read(iprot);
+                  struct.setUnavailableIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, evictProcess_result struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.unavailable != null) {
+          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
+          struct.unavailable.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class evictProcess_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public evictProcess_resultTupleScheme getScheme() {
+        return new evictProcess_resultTupleScheme();
+      }
+    }
+
+    private static class evictProcess_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<evictProcess_result> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, evictProcess_result struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetUnavailable()) {
+          optionals.set(0);
+        }
+        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetUnavailable()) {
+          struct.unavailable.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, evictProcess_result struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(1);
+          if (incoming.get(0)) {
+            struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+            struct.unavailable.read(iprot);
+            struct.setUnavailableIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class keepProcess_args implements org.apache.thrift.TBase<keepProcess_args, keepProcess_args._Fields>, java.io.Serializable, Cloneable, Comparable<keepProcess_args>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("keepProcess_args");
+
+    private static final org.apache.thrift.protocol.TField PROCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("process", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new keepProcess_argsStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new keepProcess_argsTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      PROCESS((short)1, "process");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // PROCESS
+            return PROCESS;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.PROCESS, new org.apache.thrift.meta_data.FieldMetaData("process", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.ProcessRef.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(keepProcess_args.class, metaDataMap);
+    }
+
+    public keepProcess_args() {
+    }
+
+    public keepProcess_args(
+      org.apache.zeppelin.clustering.rpc.wire.ProcessRef process)
+    {
+      this();
+      this.process = process;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public keepProcess_args(keepProcess_args other) {
+      if (other.isSetProcess()) {
+        this.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef(other.process);
+      }
+    }
+
+    @Override
+    public keepProcess_args deepCopy() {
+      return new keepProcess_args(this);
+    }
+
+    @Override
+    public void clear() {
+      this.process = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.ProcessRef getProcess() {
+      return this.process;
+    }
+
+    public keepProcess_args setProcess(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.ProcessRef process) {
+      this.process = process;
+      return this;
+    }
+
+    public void unsetProcess() {
+      this.process = null;
+    }
+
+    /** Returns true if field process is set (has been assigned a value) and false otherwise */
+    public boolean isSetProcess() {
+      return this.process != null;
+    }
+
+    public void setProcessIsSet(boolean value) {
+      if (!value) {
+        this.process = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case PROCESS:
+        if (value == null) {
+          unsetProcess();
+        } else {
+          setProcess((org.apache.zeppelin.clustering.rpc.wire.ProcessRef)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case PROCESS:
+        return getProcess();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case PROCESS:
+        return isSetProcess();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof keepProcess_args)
+        return this.equals((keepProcess_args)that);
+      return false;
+    }
+
+    public boolean equals(keepProcess_args that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_process = true && this.isSetProcess();
+      boolean that_present_process = true && that.isSetProcess();
+      if (this_present_process || that_present_process) {
+        if (!(this_present_process && that_present_process))
+          return false;
+        if (!this.process.equals(that.process))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetProcess()) ? 131071 : 524287);
+      if (isSetProcess())
+        hashCode = hashCode * 8191 + process.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(keepProcess_args other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetProcess(), other.isSetProcess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetProcess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.process, other.process);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    @Override
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+    }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("keepProcess_args(");
+      boolean first = true;
+
+      sb.append("process:");
+      if (this.process == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.process);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+      if (process != null) {
+        process.validate();
+      }
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class keepProcess_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public keepProcess_argsStandardScheme getScheme() {
+        return new keepProcess_argsStandardScheme();
+      }
+    }
+
+    private static class keepProcess_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<keepProcess_args> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, keepProcess_args struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // PROCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+                  struct.process.read(iprot);
+                  struct.setProcessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, keepProcess_args struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.process != null) {
+          oprot.writeFieldBegin(PROCESS_FIELD_DESC);
+          struct.process.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class keepProcess_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public keepProcess_argsTupleScheme getScheme() {
+        return new keepProcess_argsTupleScheme();
+      }
+    }
+
+    private static class keepProcess_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<keepProcess_args> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, keepProcess_args struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetProcess()) {
+          optionals.set(0);
+        }
+        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetProcess()) {
+          struct.process.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, keepProcess_args struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(1);
+          if (incoming.get(0)) {
+            struct.process = new org.apache.zeppelin.clustering.rpc.wire.ProcessRef();
+            struct.process.read(iprot);
+            struct.setProcessIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class keepProcess_result implements org.apache.thrift.TBase<keepProcess_result, keepProcess_result._Fields>, java.io.Serializable, Cloneable, Comparable<keepProcess_result>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("keepProcess_result");
+
+    private static final org.apache.thrift.protocol.TField SUCCESS_FIELD_DESC = new org.apache.thrift.protocol.TField("success", org.apache.thrift.protocol.TType.BOOL, (short)0);
+    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new keepProcess_resultStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new keepProcess_resultTupleSchemeFactory();
+
+    private boolean success; // required
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      SUCCESS((short)0, "success"),
+      UNAVAILABLE((short)1, "unavailable");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 0: // SUCCESS
+            return SUCCESS;
+          case 1: // UNAVAILABLE
+            return UNAVAILABLE;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    private static final int __SUCCESS_ISSET_ID = 0;
+    private byte __isset_bitfield = 0;
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.SUCCESS, new org.apache.thrift.meta_data.FieldMetaData("success", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(keepProcess_result.class, metaDataMap);
+    }
+
+    public keepProcess_result() {
+    }
+
+    public keepProcess_result(
+      boolean success,
+      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
+    {
+      this();
+      this.success = success;
+      setSuccessIsSet(true);
+      this.unavailable = unavailable;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public keepProcess_result(keepProcess_result other) {
+      __isset_bitfield = other.__isset_bitfield;
+      this.success = other.success;
+      if (other.isSetUnavailable()) {
+        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
+      }
+    }
+
+    @Override
+    public keepProcess_result deepCopy() {
+      return new keepProcess_result(this);
+    }
+
+    @Override
+    public void clear() {
+      setSuccessIsSet(false);
+      this.success = false;
+      this.unavailable = null;
+    }
+
+    public boolean isSuccess() {
+      return this.success;
+    }
+
+    public keepProcess_result setSuccess(boolean success) {
+      this.success = success;
+      setSuccessIsSet(true);
+      return this;
+    }
+
+    public void unsetSuccess() {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __SUCCESS_ISSET_ID);
+    }
+
+    /** Returns true if field success is set (has been assigned a value) and false otherwise */
+    public boolean isSetSuccess() {
+      return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __SUCCESS_ISSET_ID);
+    }
+
+    public void setSuccessIsSet(boolean value) {
+      __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __SUCCESS_ISSET_ID, value);
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
+      return this.unavailable;
+    }
+
+    public keepProcess_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+      this.unavailable = unavailable;
+      return this;
+    }
+
+    public void unsetUnavailable() {
+      this.unavailable = null;
+    }
+
+    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
+    public boolean isSetUnavailable() {
+      return this.unavailable != null;
+    }
+
+    public void setUnavailableIsSet(boolean value) {
+      if (!value) {
+        this.unavailable = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case SUCCESS:
+        if (value == null) {
+          unsetSuccess();
+        } else {
+          setSuccess((java.lang.Boolean)value);
+        }
+        break;
+
+      case UNAVAILABLE:
+        if (value == null) {
+          unsetUnavailable();
+        } else {
+          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case SUCCESS:
+        return isSuccess();
+
+      case UNAVAILABLE:
+        return getUnavailable();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case SUCCESS:
+        return isSetSuccess();
+      case UNAVAILABLE:
+        return isSetUnavailable();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof keepProcess_result)
+        return this.equals((keepProcess_result)that);
+      return false;
+    }
+
+    public boolean equals(keepProcess_result that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_success = true;
+      boolean that_present_success = true;
+      if (this_present_success || that_present_success) {
+        if (!(this_present_success && that_present_success))
+          return false;
+        if (this.success != that.success)
+          return false;
+      }
+
+      boolean this_present_unavailable = true && this.isSetUnavailable();
+      boolean that_present_unavailable = true && that.isSetUnavailable();
+      if (this_present_unavailable || that_present_unavailable) {
+        if (!(this_present_unavailable && that_present_unavailable))
+          return false;
+        if (!this.unavailable.equals(that.unavailable))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((success) ? 131071 : 524287);
+
+      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
+      if (isSetUnavailable())
+        hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(keepProcess_result other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetSuccess(), other.isSetSuccess());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetSuccess()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.success, other.success);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetUnavailable()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+      }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("keepProcess_result(");
+      boolean first = true;
+
+      sb.append("success:");
+      sb.append(this.success);
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("unavailable:");
+      if (this.unavailable == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.unavailable);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        // it doesn't seem like you should have to do this, but java serialization is wacky, and doesn't call the default constructor.
+        __isset_bitfield = 0;
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class keepProcess_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public keepProcess_resultStandardScheme getScheme() {
+        return new keepProcess_resultStandardScheme();
+      }
+    }
+
+    private static class keepProcess_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<keepProcess_result> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, keepProcess_result struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 0: // SUCCESS
+                if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                  struct.success = iprot.readBool();
+                  struct.setSuccessIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              case 1: // UNAVAILABLE
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+                  struct.unavailable.read(iprot);
+                  struct.setUnavailableIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, keepProcess_result struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.isSetSuccess()) {
+          oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
+          oprot.writeBool(struct.success);
+          oprot.writeFieldEnd();
+        }
+        if (struct.unavailable != null) {
+          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
+          struct.unavailable.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class keepProcess_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public keepProcess_resultTupleScheme getScheme() {
+        return new keepProcess_resultTupleScheme();
+      }
+    }
+
+    private static class keepProcess_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<keepProcess_result> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, keepProcess_result struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetSuccess()) {
+          optionals.set(0);
+        }
+        if (struct.isSetUnavailable()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetSuccess()) {
+          oprot.writeBool(struct.success);
+        }
+        if (struct.isSetUnavailable()) {
+          struct.unavailable.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, keepProcess_result struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(2);
+          if (incoming.get(0)) {
+            struct.success = iprot.readBool();
+            struct.setSuccessIsSet(true);
+          }
+          if (incoming.get(1)) {
             struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
             struct.unavailable.read(iprot);
             struct.setUnavailableIsSet(true);
@@ -12974,14 +17274,14 @@ public class ClusterService {
               case 0: // SUCCESS
                 if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                   {
-                    org.apache.thrift.protocol.TList _list36 = iprot.readListBegin();
-                    struct.success = new java.util.ArrayList<SearchHit>(_list36.size);
-                    @org.apache.thrift.annotation.Nullable SearchHit _elem37;
-                    for (int _i38 = 0; _i38 < _list36.size; ++_i38)
+                    org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
+                    struct.success = new java.util.ArrayList<SearchHit>(_list52.size);
+                    @org.apache.thrift.annotation.Nullable SearchHit _elem53;
+                    for (int _i54 = 0; _i54 < _list52.size; ++_i54)
                     {
-                      _elem37 = new SearchHit();
-                      _elem37.read(iprot);
-                      struct.success.add(_elem37);
+                      _elem53 = new SearchHit();
+                      _elem53.read(iprot);
+                      struct.success.add(_elem53);
                     }
                     iprot.readListEnd();
                   }
@@ -13022,9 +17322,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.success.size()));
-            for (SearchHit _iter39 : struct.success)
+            for (SearchHit _iter55 : struct.success)
             {
-              _iter39.write(oprot);
+              _iter55.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -13064,9 +17364,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (SearchHit _iter40 : struct.success)
+            for (SearchHit _iter56 : struct.success)
             {
-              _iter40.write(oprot);
+              _iter56.write(oprot);
             }
           }
         }
@@ -13083,14 +17383,14 @@ public class ClusterService {
           java.util.BitSet incoming = iprot.readBitSet(2);
           if (incoming.get(0)) {
             {
-              org.apache.thrift.protocol.TList _list41 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-              struct.success = new java.util.ArrayList<SearchHit>(_list41.size);
-              @org.apache.thrift.annotation.Nullable SearchHit _elem42;
-              for (int _i43 = 0; _i43 < _list41.size; ++_i43)
+              org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+              struct.success = new java.util.ArrayList<SearchHit>(_list57.size);
+              @org.apache.thrift.annotation.Nullable SearchHit _elem58;
+              for (int _i59 = 0; _i59 < _list57.size; ++_i59)
               {
-                _elem42 = new SearchHit();
-                _elem42.read(iprot);
-                struct.success.add(_elem42);
+                _elem58 = new SearchHit();
+                _elem58.read(iprot);
+                struct.success.add(_elem58);
               }
             }
             struct.setSuccessIsSet(true);

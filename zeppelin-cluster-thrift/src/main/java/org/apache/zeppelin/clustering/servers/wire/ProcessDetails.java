@@ -17,6 +17,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final org.apache.thrift.protocol.TField MEMORY_USED_FIELD_DESC = new org.apache.thrift.protocol.TField("memoryUsed", org.apache.thrift.protocol.TType.I64, (short)2);
   private static final org.apache.thrift.protocol.TField NOTE_IDS_FIELD_DESC = new org.apache.thrift.protocol.TField("noteIds", org.apache.thrift.protocol.TType.LIST, (short)3);
   private static final org.apache.thrift.protocol.TField LAST_USE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("lastUseMillis", org.apache.thrift.protocol.TType.I64, (short)4);
+  private static final org.apache.thrift.protocol.TField IDLE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("idleMillis", org.apache.thrift.protocol.TType.I64, (short)30);
+  private static final org.apache.thrift.protocol.TField STOP_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("stopMillis", org.apache.thrift.protocol.TType.I64, (short)31);
+  private static final org.apache.thrift.protocol.TField EVICTABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("evictable", org.apache.thrift.protocol.TType.BOOL, (short)32);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ProcessDetailsTupleSchemeFactory();
@@ -25,6 +28,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private long memoryUsed; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> noteIds; // optional
   private long lastUseMillis; // optional
+  private long idleMillis; // optional
+  private long stopMillis; // optional
+  private boolean evictable; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -41,9 +47,21 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
      */
     NOTE_IDS((short)3, "noteIds"),
     /**
-     * The manager's wall clock when it last saw a new run; absent if it has seen none.
+     * The manager's wall clock when it last saw a run; absent if it has seen none.
      */
-    LAST_USE_MILLIS((short)4, "lastUseMillis");
+    LAST_USE_MILLIS((short)4, "lastUseMillis"),
+    /**
+     * For how long nothing has run in it. Absent while it is in use.
+     */
+    IDLE_MILLIS((short)30, "idleMillis"),
+    /**
+     * The manager's wall clock when it stops the process, unless it is used. Absent without a limit.
+     */
+    STOP_MILLIS((short)31, "stopMillis"),
+    /**
+     * True if it has variables, but may be stopped for a start that waits for memory.
+     */
+    EVICTABLE((short)32, "evictable");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -67,6 +85,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           return NOTE_IDS;
         case 4: // LAST_USE_MILLIS
           return LAST_USE_MILLIS;
+        case 30: // IDLE_MILLIS
+          return IDLE_MILLIS;
+        case 31: // STOP_MILLIS
+          return STOP_MILLIS;
+        case 32: // EVICTABLE
+          return EVICTABLE;
         default:
           return null;
       }
@@ -113,8 +137,11 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final int __CPUUSED_ISSET_ID = 0;
   private static final int __MEMORYUSED_ISSET_ID = 1;
   private static final int __LASTUSEMILLIS_ISSET_ID = 2;
+  private static final int __IDLEMILLIS_ISSET_ID = 3;
+  private static final int __STOPMILLIS_ISSET_ID = 4;
+  private static final int __EVICTABLE_ISSET_ID = 5;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS};
+  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -127,6 +154,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     tmpMap.put(_Fields.LAST_USE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("lastUseMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.IDLE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("idleMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.STOP_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("stopMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.EVICTABLE, new org.apache.thrift.meta_data.FieldMetaData("evictable", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ProcessDetails.class, metaDataMap);
   }
@@ -146,6 +179,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       this.noteIds = __this__noteIds;
     }
     this.lastUseMillis = other.lastUseMillis;
+    this.idleMillis = other.idleMillis;
+    this.stopMillis = other.stopMillis;
+    this.evictable = other.evictable;
   }
 
   @Override
@@ -162,6 +198,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     this.noteIds = null;
     setLastUseMillisIsSet(false);
     this.lastUseMillis = 0;
+    setIdleMillisIsSet(false);
+    this.idleMillis = 0;
+    setStopMillisIsSet(false);
+    this.stopMillis = 0;
+    setEvictableIsSet(false);
+    this.evictable = false;
   }
 
   /**
@@ -270,14 +312,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   }
 
   /**
-   * The manager's wall clock when it last saw a new run; absent if it has seen none.
+   * The manager's wall clock when it last saw a run; absent if it has seen none.
    */
   public long getLastUseMillis() {
     return this.lastUseMillis;
   }
 
   /**
-   * The manager's wall clock when it last saw a new run; absent if it has seen none.
+   * The manager's wall clock when it last saw a run; absent if it has seen none.
    */
   public ProcessDetails setLastUseMillis(long lastUseMillis) {
     this.lastUseMillis = lastUseMillis;
@@ -296,6 +338,93 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
 
   public void setLastUseMillisIsSet(boolean value) {
     __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __LASTUSEMILLIS_ISSET_ID, value);
+  }
+
+  /**
+   * For how long nothing has run in it. Absent while it is in use.
+   */
+  public long getIdleMillis() {
+    return this.idleMillis;
+  }
+
+  /**
+   * For how long nothing has run in it. Absent while it is in use.
+   */
+  public ProcessDetails setIdleMillis(long idleMillis) {
+    this.idleMillis = idleMillis;
+    setIdleMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetIdleMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __IDLEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field idleMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetIdleMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __IDLEMILLIS_ISSET_ID);
+  }
+
+  public void setIdleMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __IDLEMILLIS_ISSET_ID, value);
+  }
+
+  /**
+   * The manager's wall clock when it stops the process, unless it is used. Absent without a limit.
+   */
+  public long getStopMillis() {
+    return this.stopMillis;
+  }
+
+  /**
+   * The manager's wall clock when it stops the process, unless it is used. Absent without a limit.
+   */
+  public ProcessDetails setStopMillis(long stopMillis) {
+    this.stopMillis = stopMillis;
+    setStopMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetStopMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __STOPMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field stopMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetStopMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __STOPMILLIS_ISSET_ID);
+  }
+
+  public void setStopMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __STOPMILLIS_ISSET_ID, value);
+  }
+
+  /**
+   * True if it has variables, but may be stopped for a start that waits for memory.
+   */
+  public boolean isEvictable() {
+    return this.evictable;
+  }
+
+  /**
+   * True if it has variables, but may be stopped for a start that waits for memory.
+   */
+  public ProcessDetails setEvictable(boolean evictable) {
+    this.evictable = evictable;
+    setEvictableIsSet(true);
+    return this;
+  }
+
+  public void unsetEvictable() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __EVICTABLE_ISSET_ID);
+  }
+
+  /** Returns true if field evictable is set (has been assigned a value) and false otherwise */
+  public boolean isSetEvictable() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __EVICTABLE_ISSET_ID);
+  }
+
+  public void setEvictableIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __EVICTABLE_ISSET_ID, value);
   }
 
   @Override
@@ -333,6 +462,30 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       }
       break;
 
+    case IDLE_MILLIS:
+      if (value == null) {
+        unsetIdleMillis();
+      } else {
+        setIdleMillis((java.lang.Long)value);
+      }
+      break;
+
+    case STOP_MILLIS:
+      if (value == null) {
+        unsetStopMillis();
+      } else {
+        setStopMillis((java.lang.Long)value);
+      }
+      break;
+
+    case EVICTABLE:
+      if (value == null) {
+        unsetEvictable();
+      } else {
+        setEvictable((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -351,6 +504,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
 
     case LAST_USE_MILLIS:
       return getLastUseMillis();
+
+    case IDLE_MILLIS:
+      return getIdleMillis();
+
+    case STOP_MILLIS:
+      return getStopMillis();
+
+    case EVICTABLE:
+      return isEvictable();
 
     }
     throw new java.lang.IllegalStateException();
@@ -372,6 +534,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       return isSetNoteIds();
     case LAST_USE_MILLIS:
       return isSetLastUseMillis();
+    case IDLE_MILLIS:
+      return isSetIdleMillis();
+    case STOP_MILLIS:
+      return isSetStopMillis();
+    case EVICTABLE:
+      return isSetEvictable();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -425,6 +593,33 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return false;
     }
 
+    boolean this_present_idleMillis = true && this.isSetIdleMillis();
+    boolean that_present_idleMillis = true && that.isSetIdleMillis();
+    if (this_present_idleMillis || that_present_idleMillis) {
+      if (!(this_present_idleMillis && that_present_idleMillis))
+        return false;
+      if (this.idleMillis != that.idleMillis)
+        return false;
+    }
+
+    boolean this_present_stopMillis = true && this.isSetStopMillis();
+    boolean that_present_stopMillis = true && that.isSetStopMillis();
+    if (this_present_stopMillis || that_present_stopMillis) {
+      if (!(this_present_stopMillis && that_present_stopMillis))
+        return false;
+      if (this.stopMillis != that.stopMillis)
+        return false;
+    }
+
+    boolean this_present_evictable = true && this.isSetEvictable();
+    boolean that_present_evictable = true && that.isSetEvictable();
+    if (this_present_evictable || that_present_evictable) {
+      if (!(this_present_evictable && that_present_evictable))
+        return false;
+      if (this.evictable != that.evictable)
+        return false;
+    }
+
     return true;
   }
 
@@ -447,6 +642,18 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     hashCode = hashCode * 8191 + ((isSetLastUseMillis()) ? 131071 : 524287);
     if (isSetLastUseMillis())
       hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(lastUseMillis);
+
+    hashCode = hashCode * 8191 + ((isSetIdleMillis()) ? 131071 : 524287);
+    if (isSetIdleMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(idleMillis);
+
+    hashCode = hashCode * 8191 + ((isSetStopMillis()) ? 131071 : 524287);
+    if (isSetStopMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(stopMillis);
+
+    hashCode = hashCode * 8191 + ((isSetEvictable()) ? 131071 : 524287);
+    if (isSetEvictable())
+      hashCode = hashCode * 8191 + ((evictable) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -495,6 +702,36 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     }
     if (isSetLastUseMillis()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.lastUseMillis, other.lastUseMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetIdleMillis(), other.isSetIdleMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetIdleMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.idleMillis, other.idleMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetStopMillis(), other.isSetStopMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetStopMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.stopMillis, other.stopMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetEvictable(), other.isSetEvictable());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetEvictable()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.evictable, other.evictable);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -548,6 +785,24 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (!first) sb.append(", ");
       sb.append("lastUseMillis:");
       sb.append(this.lastUseMillis);
+      first = false;
+    }
+    if (isSetIdleMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("idleMillis:");
+      sb.append(this.idleMillis);
+      first = false;
+    }
+    if (isSetStopMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("stopMillis:");
+      sb.append(this.stopMillis);
+      first = false;
+    }
+    if (isSetEvictable()) {
+      if (!first) sb.append(", ");
+      sb.append("evictable:");
+      sb.append(this.evictable);
       first = false;
     }
     sb.append(")");
@@ -641,6 +896,30 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 30: // IDLE_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.idleMillis = iprot.readI64();
+                struct.setIdleMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 31: // STOP_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.stopMillis = iprot.readI64();
+                struct.setStopMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 32: // EVICTABLE
+              if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                struct.evictable = iprot.readBool();
+                struct.setEvictableIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -689,6 +968,21 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         oprot.writeI64(struct.lastUseMillis);
         oprot.writeFieldEnd();
       }
+      if (struct.isSetIdleMillis()) {
+        oprot.writeFieldBegin(IDLE_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.idleMillis);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetStopMillis()) {
+        oprot.writeFieldBegin(STOP_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.stopMillis);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetEvictable()) {
+        oprot.writeFieldBegin(EVICTABLE_FIELD_DESC);
+        oprot.writeBool(struct.evictable);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -720,7 +1014,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetLastUseMillis()) {
         optionals.set(3);
       }
-      oprot.writeBitSet(optionals, 4);
+      if (struct.isSetIdleMillis()) {
+        optionals.set(4);
+      }
+      if (struct.isSetStopMillis()) {
+        optionals.set(5);
+      }
+      if (struct.isSetEvictable()) {
+        optionals.set(6);
+      }
+      oprot.writeBitSet(optionals, 7);
       if (struct.isSetCpuUsed()) {
         oprot.writeI64(struct.cpuUsed);
       }
@@ -739,6 +1042,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetLastUseMillis()) {
         oprot.writeI64(struct.lastUseMillis);
       }
+      if (struct.isSetIdleMillis()) {
+        oprot.writeI64(struct.idleMillis);
+      }
+      if (struct.isSetStopMillis()) {
+        oprot.writeI64(struct.stopMillis);
+      }
+      if (struct.isSetEvictable()) {
+        oprot.writeBool(struct.evictable);
+      }
     }
 
     @Override
@@ -746,7 +1058,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(4);
+        java.util.BitSet incoming = iprot.readBitSet(7);
         if (incoming.get(0)) {
           struct.cpuUsed = iprot.readI64();
           struct.setCpuUsedIsSet(true);
@@ -771,6 +1083,18 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         if (incoming.get(3)) {
           struct.lastUseMillis = iprot.readI64();
           struct.setLastUseMillisIsSet(true);
+        }
+        if (incoming.get(4)) {
+          struct.idleMillis = iprot.readI64();
+          struct.setIdleMillisIsSet(true);
+        }
+        if (incoming.get(5)) {
+          struct.stopMillis = iprot.readI64();
+          struct.setStopMillisIsSet(true);
+        }
+        if (incoming.get(6)) {
+          struct.evictable = iprot.readBool();
+          struct.setEvictableIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -17,6 +17,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField DISK_FREE_FIELD_DESC = new org.apache.thrift.protocol.TField("diskFree", org.apache.thrift.protocol.TType.I64, (short)2);
   private static final org.apache.thrift.protocol.TField PROCESSES_FIELD_DESC = new org.apache.thrift.protocol.TField("processes", org.apache.thrift.protocol.TType.MAP, (short)3);
   private static final org.apache.thrift.protocol.TField NOTES_FIELD_DESC = new org.apache.thrift.protocol.TField("notes", org.apache.thrift.protocol.TType.MAP, (short)4);
+  private static final org.apache.thrift.protocol.TField WARM_STARTS_FIELD_DESC = new org.apache.thrift.protocol.TField("warmStarts", org.apache.thrift.protocol.TType.I64, (short)30);
+  private static final org.apache.thrift.protocol.TField WARM_USES_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUses", org.apache.thrift.protocol.TType.I64, (short)31);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerDetailsTupleSchemeFactory();
@@ -25,6 +27,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private long diskFree; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessDetails> processes; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,NoteDetails> notes; // optional
+  private long warmStarts; // optional
+  private long warmUses; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -40,7 +44,12 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     /**
      * By id, the open notes that a browser shows or in which something runs.
      */
-    NOTES((short)4, "notes");
+    NOTES((short)4, "notes"),
+    /**
+     * Since the start of the server: warm processes that it has requested, and first uses of any.
+     */
+    WARM_STARTS((short)30, "warmStarts"),
+    WARM_USES((short)31, "warmUses");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -64,6 +73,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return PROCESSES;
         case 4: // NOTES
           return NOTES;
+        case 30: // WARM_STARTS
+          return WARM_STARTS;
+        case 31: // WARM_USES
+          return WARM_USES;
         default:
           return null;
       }
@@ -109,8 +122,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   // isset id assignments
   private static final int __DISKCAPACITY_ISSET_ID = 0;
   private static final int __DISKFREE_ISSET_ID = 1;
+  private static final int __WARMSTARTS_ISSET_ID = 2;
+  private static final int __WARMUSES_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -126,6 +141,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
             new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NoteDetails.class))));
+    tmpMap.put(_Fields.WARM_STARTS, new org.apache.thrift.meta_data.FieldMetaData("warmStarts", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.WARM_USES, new org.apache.thrift.meta_data.FieldMetaData("warmUses", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerDetails.class, metaDataMap);
   }
@@ -170,6 +189,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       this.notes = __this__notes;
     }
+    this.warmStarts = other.warmStarts;
+    this.warmUses = other.warmUses;
   }
 
   @Override
@@ -185,6 +206,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     this.diskFree = 0;
     this.processes = null;
     this.notes = null;
+    setWarmStartsIsSet(false);
+    this.warmStarts = 0;
+    setWarmUsesIsSet(false);
+    this.warmUses = 0;
   }
 
   /**
@@ -323,6 +348,58 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
   }
 
+  /**
+   * Since the start of the server: warm processes that it has requested, and first uses of any.
+   */
+  public long getWarmStarts() {
+    return this.warmStarts;
+  }
+
+  /**
+   * Since the start of the server: warm processes that it has requested, and first uses of any.
+   */
+  public ServerDetails setWarmStarts(long warmStarts) {
+    this.warmStarts = warmStarts;
+    setWarmStartsIsSet(true);
+    return this;
+  }
+
+  public void unsetWarmStarts() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __WARMSTARTS_ISSET_ID);
+  }
+
+  /** Returns true if field warmStarts is set (has been assigned a value) and false otherwise */
+  public boolean isSetWarmStarts() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __WARMSTARTS_ISSET_ID);
+  }
+
+  public void setWarmStartsIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __WARMSTARTS_ISSET_ID, value);
+  }
+
+  public long getWarmUses() {
+    return this.warmUses;
+  }
+
+  public ServerDetails setWarmUses(long warmUses) {
+    this.warmUses = warmUses;
+    setWarmUsesIsSet(true);
+    return this;
+  }
+
+  public void unsetWarmUses() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __WARMUSES_ISSET_ID);
+  }
+
+  /** Returns true if field warmUses is set (has been assigned a value) and false otherwise */
+  public boolean isSetWarmUses() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __WARMUSES_ISSET_ID);
+  }
+
+  public void setWarmUsesIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __WARMUSES_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -358,6 +435,22 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
+    case WARM_STARTS:
+      if (value == null) {
+        unsetWarmStarts();
+      } else {
+        setWarmStarts((java.lang.Long)value);
+      }
+      break;
+
+    case WARM_USES:
+      if (value == null) {
+        unsetWarmUses();
+      } else {
+        setWarmUses((java.lang.Long)value);
+      }
+      break;
+
     }
   }
 
@@ -376,6 +469,12 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
 
     case NOTES:
       return getNotes();
+
+    case WARM_STARTS:
+      return getWarmStarts();
+
+    case WARM_USES:
+      return getWarmUses();
 
     }
     throw new java.lang.IllegalStateException();
@@ -397,6 +496,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetProcesses();
     case NOTES:
       return isSetNotes();
+    case WARM_STARTS:
+      return isSetWarmStarts();
+    case WARM_USES:
+      return isSetWarmUses();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -450,6 +553,24 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
+    boolean this_present_warmStarts = true && this.isSetWarmStarts();
+    boolean that_present_warmStarts = true && that.isSetWarmStarts();
+    if (this_present_warmStarts || that_present_warmStarts) {
+      if (!(this_present_warmStarts && that_present_warmStarts))
+        return false;
+      if (this.warmStarts != that.warmStarts)
+        return false;
+    }
+
+    boolean this_present_warmUses = true && this.isSetWarmUses();
+    boolean that_present_warmUses = true && that.isSetWarmUses();
+    if (this_present_warmUses || that_present_warmUses) {
+      if (!(this_present_warmUses && that_present_warmUses))
+        return false;
+      if (this.warmUses != that.warmUses)
+        return false;
+    }
+
     return true;
   }
 
@@ -472,6 +593,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetNotes()) ? 131071 : 524287);
     if (isSetNotes())
       hashCode = hashCode * 8191 + notes.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetWarmStarts()) ? 131071 : 524287);
+    if (isSetWarmStarts())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(warmStarts);
+
+    hashCode = hashCode * 8191 + ((isSetWarmUses()) ? 131071 : 524287);
+    if (isSetWarmUses())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(warmUses);
 
     return hashCode;
   }
@@ -520,6 +649,26 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
     if (isSetNotes()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.notes, other.notes);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetWarmStarts(), other.isSetWarmStarts());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetWarmStarts()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.warmStarts, other.warmStarts);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetWarmUses(), other.isSetWarmUses());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetWarmUses()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.warmUses, other.warmUses);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -577,6 +726,18 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       } else {
         sb.append(this.notes);
       }
+      first = false;
+    }
+    if (isSetWarmStarts()) {
+      if (!first) sb.append(", ");
+      sb.append("warmStarts:");
+      sb.append(this.warmStarts);
+      first = false;
+    }
+    if (isSetWarmUses()) {
+      if (!first) sb.append(", ");
+      sb.append("warmUses:");
+      sb.append(this.warmUses);
       first = false;
     }
     sb.append(")");
@@ -686,6 +847,22 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 30: // WARM_STARTS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.warmStarts = iprot.readI64();
+                struct.setWarmStartsIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 31: // WARM_USES
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.warmUses = iprot.readI64();
+                struct.setWarmUsesIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -745,6 +922,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetWarmStarts()) {
+        oprot.writeFieldBegin(WARM_STARTS_FIELD_DESC);
+        oprot.writeI64(struct.warmStarts);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetWarmUses()) {
+        oprot.writeFieldBegin(WARM_USES_FIELD_DESC);
+        oprot.writeI64(struct.warmUses);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -776,7 +963,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetNotes()) {
         optionals.set(3);
       }
-      oprot.writeBitSet(optionals, 4);
+      if (struct.isSetWarmStarts()) {
+        optionals.set(4);
+      }
+      if (struct.isSetWarmUses()) {
+        optionals.set(5);
+      }
+      oprot.writeBitSet(optionals, 6);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -803,6 +996,12 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           }
         }
       }
+      if (struct.isSetWarmStarts()) {
+        oprot.writeI64(struct.warmStarts);
+      }
+      if (struct.isSetWarmUses()) {
+        oprot.writeI64(struct.warmUses);
+      }
     }
 
     @Override
@@ -810,7 +1009,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(4);
+        java.util.BitSet incoming = iprot.readBitSet(6);
         if (incoming.get(0)) {
           struct.diskCapacity = iprot.readI64();
           struct.setDiskCapacityIsSet(true);
@@ -850,6 +1049,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
             }
           }
           struct.setNotesIsSet(true);
+        }
+        if (incoming.get(4)) {
+          struct.warmStarts = iprot.readI64();
+          struct.setWarmStartsIsSet(true);
+        }
+        if (incoming.get(5)) {
+          struct.warmUses = iprot.readI64();
+          struct.setWarmUsesIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters.placement;
 
 import java.util.Objects;
+import java.util.Optional;
 
 /** The reason why a server cannot start a process now. Immutable. */
 final class Obstacle {
@@ -13,7 +14,8 @@ final class Obstacle {
     NOT_READY,
     USER_LIMIT,
     SERVER_LIMIT,
-    THRESHOLD
+    CPU,
+    MEMORY
   }
 
   private final Kind kind;
@@ -39,6 +41,20 @@ final class Obstacle {
 
   String reason() {
     return reason;
+  }
+
+  /** Empty if the end of a process does not help. */
+  Optional<Shortage> shortage() {
+    switch (kind) {
+      case USER_LIMIT:
+        return Optional.of(Shortage.USER_PROCESSES);
+      case SERVER_LIMIT:
+        return Optional.of(Shortage.PROCESSES);
+      case MEMORY:
+        return Optional.of(Shortage.MEMORY);
+      default:
+        return Optional.empty();
+    }
   }
 
   String sentence() {

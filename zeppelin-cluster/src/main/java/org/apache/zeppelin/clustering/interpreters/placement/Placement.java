@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.interpreters.placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,13 +47,16 @@ public final class Placement {
     int most = settings.maxProcessesPerUser();
     if (most > 0 && ofUser >= most) {
       return PlacementDecision.refused(
-          "User "
-              + request.user()
-              + " has reached the limit of processes: "
-              + ofUser
-              + " of "
-              + most
-              + ". Stop one of your interpreters first.");
+              "User "
+                  + request.user()
+                  + " has reached the limit of processes: "
+                  + ofUser
+                  + " of "
+                  + most
+                  + ". Stop one of your interpreters first.")
+          .lacking(
+              servers.stream()
+                  .collect(Collectors.toMap(Candidate::server, any -> Shortage.USER_PROCESSES)));
     }
     List<Candidate> admitted = new ArrayList<>();
     List<Obstacle> obstacles = new ArrayList<>();
@@ -65,7 +70,9 @@ public final class Placement {
               .map(Candidate::server)
               .collect(Collectors.toList()));
     }
-    return explain(request, obstacles);
+    Map<String, Shortage> shortages = new HashMap<>();
+    obstacles.forEach(each -> each.shortage().ifPresent(it -> shortages.put(each.server(), it)));
+    return explain(request, obstacles).lacking(shortages);
   }
 
   private static List<Candidate> sortedById(List<Candidate> servers) {
@@ -105,7 +112,7 @@ public final class Placement {
     if (kinds.isEmpty()) {
       return "the cluster has no servers";
     }
-    if (kinds.equals(EnumSet.of(Obstacle.Kind.THRESHOLD))) {
+    if (EnumSet.of(Obstacle.Kind.CPU, Obstacle.Kind.MEMORY).containsAll(kinds)) {
       return "all servers are over their thresholds: " + each;
     }
     if (kinds.equals(EnumSet.of(Obstacle.Kind.SERVER_LIMIT))) {

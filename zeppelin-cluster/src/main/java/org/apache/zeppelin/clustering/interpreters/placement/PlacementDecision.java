@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The servers on which a process may start, or the reason why it cannot start. Immutable. */
 public final class PlacementDecision {
@@ -24,25 +25,48 @@ public final class PlacementDecision {
   private final List<String> servers;
   private final String reason;
   private final Map<String, String> obstacles;
+  private final Map<String, Shortage> shortages;
 
   private PlacementDecision(
-      Kind kind, List<String> servers, String reason, Map<String, String> obstacles) {
+      Kind kind,
+      List<String> servers,
+      String reason,
+      Map<String, String> obstacles,
+      Map<String, Shortage> shortages) {
     this.kind = kind;
+    this.shortages = Map.copyOf(shortages);
     this.servers = List.copyOf(servers);
     this.reason = Objects.requireNonNull(reason, "reason");
     this.obstacles = Collections.unmodifiableMap(new TreeMap<>(obstacles));
   }
 
   static PlacementDecision place(List<String> servers) {
-    return new PlacementDecision(Kind.PLACE, servers, "", Map.of());
+    return new PlacementDecision(Kind.PLACE, servers, "", Map.of(), Map.of());
   }
 
   static PlacementDecision wait(String reason, Map<String, String> obstacles) {
-    return new PlacementDecision(Kind.WAIT, List.of(), reason, obstacles);
+    return new PlacementDecision(Kind.WAIT, List.of(), reason, obstacles, Map.of());
   }
 
   static PlacementDecision refused(String reason) {
-    return new PlacementDecision(Kind.REFUSED, List.of(), reason, Map.of());
+    return new PlacementDecision(Kind.REFUSED, List.of(), reason, Map.of(), Map.of());
+  }
+
+  /** Refuses a start for a user whose processes on these servers exhaust the budget of memory. */
+  public static PlacementDecision overBudget(String reason, List<Candidate> servers) {
+    return refused(reason)
+        .lacking(
+            servers.stream()
+                .collect(Collectors.toMap(Candidate::server, any -> Shortage.USER_MEMORY)));
+  }
+
+  PlacementDecision lacking(Map<String, Shortage> lacks) {
+    return new PlacementDecision(kind, servers, reason, obstacles, lacks);
+  }
+
+  /** The servers on which the end of another process would help. */
+  public Map<String, Shortage> shortages() {
+    return shortages;
   }
 
   public Kind kind() {

@@ -45,11 +45,11 @@ final class PlacementRules {
     }
     double cpu = server.cpuWithPending(settings.pendingCpuThousandths());
     if (isOver(cpu, settings.cpuThreshold())) {
-      return overThreshold(server, "cpu", cpu, settings.cpuThreshold());
+      return overThreshold(server, Obstacle.Kind.CPU, cpu, settings.cpuThreshold());
     }
     double memory = server.memoryWithPending(settings.pendingMemoryBytes());
     if (isOver(memory, settings.memoryThreshold())) {
-      return overThreshold(server, "memory", memory, settings.memoryThreshold());
+      return overThreshold(server, Obstacle.Kind.MEMORY, memory, settings.memoryThreshold());
     }
     return Optional.empty();
   }
@@ -63,13 +63,12 @@ final class PlacementRules {
   }
 
   private static Optional<Obstacle> overThreshold(
-      Candidate server, String what, double used, double threshold) {
+      Candidate server, Obstacle.Kind kind, double used, double threshold) {
+    String what = kind == Obstacle.Kind.CPU ? "cpu" : "memory";
     String starting =
         server.pending() == 0 ? "" : " (with " + server.pending() + " processes just started)";
     return obstacle(
-        Obstacle.Kind.THRESHOLD,
-        server,
-        what + " " + percent(used) + " > " + percent(threshold) + starting);
+        kind, server, what + " " + percent(used) + " > " + percent(threshold) + starting);
   }
 
   /**

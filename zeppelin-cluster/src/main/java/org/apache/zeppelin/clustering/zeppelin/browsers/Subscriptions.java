@@ -122,6 +122,16 @@ public final class Subscriptions {
             });
   }
 
+  /** Like {@link #tell(String, Function)}, for one connection if it views one of the notes. */
+  void tell(
+      NotebookSocket socket, Set<String> noteIds, Function<Set<String>, Optional<String>> text) {
+    connections()
+        .filter(c -> noteIds.stream().anyMatch(id -> NoteConnections.of(c, id).contains(socket)))
+        .map(any -> users.get(socket))
+        .flatMap(user -> text.apply(names.apply(user)))
+        .ifPresent(message -> ZeppelinBrowser.send(socket, message));
+  }
+
   /**
    * Called when the note's permissions have changed. Ends subscriptions of users who may not read
    * it.

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
@@ -68,6 +69,7 @@ public final class ClusterSettings {
   private final ServerSettings serverSettings;
   private final MetadataSettings metadata;
   private final PlacementSettings placement;
+  private final IdleSettings idle;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
   private final boolean keepOnStop;
@@ -121,6 +123,7 @@ public final class ClusterSettings {
     this.webhook = WebhookReader.read(reader, Path.of(home));
     this.formerCheckMillis = reader.number("zeppelin.cluster.notes.former.check.ms", 60_000, 100);
     this.placement = PlacementReader.read(reader);
+    this.idle = PlacementReader.idle(reader);
     this.interpreters =
         new InterpreterSettings(
             reader.number("zeppelin.cluster.start.timeout.ms", 660_000, 1_000),
@@ -282,6 +285,10 @@ public final class ClusterSettings {
 
   public MetadataSettings metadata() {
     return metadata;
+  }
+
+  public IdleSettings idle() {
+    return idle;
   }
 
   public PlacementSettings placement() {

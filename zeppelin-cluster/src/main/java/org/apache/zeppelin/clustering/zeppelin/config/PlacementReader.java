@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 
@@ -40,5 +41,16 @@ final class PlacementReader {
           e.getMessage());
     }
     return placement;
+  }
+
+  /** Reads when processes that nobody uses are stopped, and the memory that a user may have. */
+  static IdleSettings idle(SettingReader reader) {
+    return new IdleSettings(
+        reader.number(IdleSettings.TIMEOUT, 0, 0),
+        reader.number(IdleSettings.WARM_TIMEOUT, 600_000, 0),
+        reader.number(IdleSettings.EVICT, 0, 0),
+        reader.number("zeppelin.cluster.idle.notice.ms", 900_000, 0),
+        reader.number("zeppelin.cluster.idle.check.ms", 5_000, 100),
+        (long) reader.whole(IdleSettings.BUDGET, 0, 0) << 20);
   }
 }

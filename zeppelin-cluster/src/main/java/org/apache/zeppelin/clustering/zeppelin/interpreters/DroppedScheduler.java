@@ -67,6 +67,14 @@ final class DroppedScheduler {
     ended.forEach(job -> job.setStatus(Job.Status.ABORT));
   }
 
+  /** True if a job of the group runs or waits in the scheduler. */
+  static boolean hasJobs(String interpreterGroupId, Scheduler scheduler) {
+    return jobs(scheduler).stream()
+        .anyMatch(
+            job ->
+                (job.getStatus().isPending() || job.isRunning()) && isOf(interpreterGroupId, job));
+  }
+
   private static boolean isQueued(Job<?> job) {
     return job instanceof Paragraph && QueuedRun.is((Paragraph) job);
   }

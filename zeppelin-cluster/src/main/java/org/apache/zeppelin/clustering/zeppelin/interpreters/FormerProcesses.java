@@ -24,6 +24,7 @@ import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 import org.apache.zeppelin.helium.HeliumType;
@@ -199,6 +200,15 @@ public final class FormerProcesses {
   }
 
   /**
+   * Asks a Spark driver for jobs and streaming queries.
+   *
+   * @return what it has answered, or why it has not; empty if it has none
+   */
+  Map<String, String> backgroundWork(RemoteInterpreterService.Client client) {
+    return load(client, BackgroundWork.class, APPLICATION + "-" + UUID.randomUUID(), "", "");
+  }
+
+  /**
    * Loads a Helium application in the process, from this module's jar on the process's machine.
    *
    * @return the reason for each jar that was tried; empty after a success
@@ -215,8 +225,8 @@ public final class FormerProcesses {
         RemoteApplicationResult result =
             client.loadApplication(id, application(module, type), noteId, paragraphId);
         if (result.isSuccess()) {
-          client.unloadApplication(id);
-          return Map.of();
+          RemoteApplicationResult end = client.unloadApplication(id);
+          return end.isSuccess() ? Map.of() : Map.of(module, String.valueOf(end.getMsg()));
         }
         failures.put(module, result.getMsg());
       } catch (TException e) {

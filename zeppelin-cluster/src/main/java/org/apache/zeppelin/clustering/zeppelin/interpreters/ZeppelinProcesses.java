@@ -4,11 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -172,6 +174,22 @@ public final class ZeppelinProcesses implements LocalInterpreters {
                 + failures
                 + "). Install the module under the same path on all machines");
       }
+    } finally {
+      disconnect.accept(link);
+      link.hangUp();
+    }
+  }
+
+  /** See {@link FormerProcesses#backgroundWork}. */
+  Collection<String> backgroundWork(ProcessEntry process) {
+    String group = process.getInterpreterGroupId();
+    UnownedProcess link = links.to(group, group, process.getHost(), process.getPort(), false);
+    AtomicReference<Collection<String>> work = new AtomicReference<>(List.of("no answer"));
+    try {
+      ProcessTermination.returns(
+          "cluster-background-work",
+          () -> work.set(link.callRemoteFunction(former::backgroundWork).values()));
+      return work.get();
     } finally {
       disconnect.accept(link);
       link.hangUp();

@@ -10,13 +10,16 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
+import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.runs.Run.Outcome;
@@ -114,6 +117,37 @@ public final class ClusterMetrics {
         "process.takeovers",
         "Interpreter processes that were taken over from other servers",
         processes::takeovers);
+  }
+
+  /** For the processes that this server manages. */
+  public void unused(IdleMetrics unused, WarmProcesses warm) {
+    for (IdleMetrics.Kind kind : IdleMetrics.Kind.values()) {
+      String word = kind.name().toLowerCase(Locale.ROOT);
+      gauge(
+          "unused.processes",
+          "Warm and idle interpreter processes",
+          () -> unused.processes(kind),
+          "kind",
+          word);
+      gauge(
+          "unused.memory.bytes",
+          "Memory of warm and idle processes",
+          () -> unused.bytes(kind),
+          "kind",
+          word);
+      for (boolean evicted : List.of(false, true)) {
+        counter(
+            "unused.stops",
+            "Warm and idle processes that this server has stopped",
+            () -> unused.stops(kind, evicted),
+            "kind",
+            word,
+            "reason",
+            evicted ? "eviction" : "timeout");
+      }
+    }
+    counter("warm.starts", "Warm processes that this server has requested", warm::started);
+    counter("warm.uses", "Warm processes whose first use this server has recorded", warm::used);
   }
 
   /** All counters exist from the start, because Prometheus sees no increase in a new series. */

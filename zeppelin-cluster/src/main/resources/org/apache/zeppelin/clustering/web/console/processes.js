@@ -3,7 +3,7 @@ import {h} from './dom.js';
 import {name, noteLink} from './bar.js';
 import {icon} from './icons.js';
 import {action, cell, head, number, row, table} from './table.js';
-import {ago, duration, gigabytes, list, percent, since, untilThen} from './words.js';
+import {ago, count, duration, gigabytes, list, percent, since, untilThen} from './words.js';
 
 const COLUMNS = ['Interpreter', 'Used by', 'Server', '#Processor', '#Memory', 'Last used', ''];
 
@@ -47,7 +47,13 @@ function use(process) {
   if (process.state !== 'RUNNING') {
     return process.state === 'STARTING' ? 'Starting' : 'Stopping';
   }
-  return process.runs > 0 ? [icon('run'), 'Running'] : ago(process.lastUse) || 'Not known';
+  if (process.runs > 0) {
+    return [icon('run'), 'Running'];
+  }
+  const stop = process.stopTime && `stops in ${duration(untilThen(process.stopTime))}`;
+  const note = !process.warm && process.idleSeconds !== undefined ? ['idle', stop] : [stop];
+  const small = note.filter(Boolean).join(', ');
+  return [process.warm ? 'Warm, not yet used' : ago(process.lastUse) || 'Not known', small && [h('br'), h('small', null, small)]];
 }
 
 function detail(process, {names, ask, mayAct}) {
@@ -68,7 +74,7 @@ function detail(process, {names, ask, mayAct}) {
 }
 
 function processRow(process, view) {
-  const {status, names, ask, mayAct, open, toggle} = view;
+  const {status, names, ask, works, mayAct, open, toggle} = view;
   const id = process.interpreterGroupId;
   const running = process.state === 'RUNNING';
   return [
@@ -80,7 +86,7 @@ function processRow(process, view) {
       number('', 'cpu', processor(process, status.servers || [])),
       number('', 'size', process.memoryUsed > 0 && `${gigabytes(process.memoryUsed)} GB`),
       cell('use', use(process)),
-      cell('acts', mayAct && running && [
+      cell('acts', works && process.stopTime && action('Keep', () => ask.keep(process)), mayAct && running && [
         action('Restart', () => ask.restart(process)),
         action('Stop', () => ask.stop(process))])),
     open === id && detail(process, view)
@@ -113,6 +119,15 @@ function waitingRow(start, {names, status, ask, mayAct}) {
 export const withoutWaiting = status => status.processes.filter(process =>
   !(status.waiting || []).some(start => start.interpreterGroupId === process.interpreterGroupId));
 
+function sums({warm, warmMemory, idle, idleMemory, warmStarts, warmUses}) {
+  const parts = [
+    warm > 0 && `Warm: ${warm} with ${gigabytes(warmMemory)} GB.`,
+    idle > 0 && `Idle: ${idle} with ${gigabytes(idleMemory)} GB.`,
+    warmStarts > 0 && `${count(warmStarts, 'warm start')}, ${warmUses} used.`
+  ].filter(Boolean);
+  return parts.length > 0 && h('p', {class: 'more', id: 'unused'}, parts.join(' '));
+}
+
 export function processes(view) {
   const {status, names, matches, limit} = view;
   const sorted = withoutWaiting(status).sort((a, b) =>
@@ -120,6 +135,7 @@ export function processes(view) {
   const rows = sorted.map(process => processRow(process, view)).filter(([first]) => matches(first));
   return [
     table('processes', COLUMNS, [(status.waiting || []).map(start => waitingRow(start, view)).filter(matches), limit(rows)]),
-    view.rest(rows, 'No interpreter process runs.')
+    view.rest(rows, 'No interpreter process runs.'),
+    status.unused && sums(status.unused)
   ];
 }

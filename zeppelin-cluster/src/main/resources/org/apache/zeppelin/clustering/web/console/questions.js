@@ -54,6 +54,12 @@ export function questions(status, names, refresh) {
       yes: `Restart ${title(process)}`, harm: true
     }, 'POST', path('processes', process.interpreterGroupId, 'restart')),
 
+    keep: process => question({
+      title: `Keep ${title(process)}?`,
+      lines: ['Its idle time starts again. The process keeps its variables and its memory.'],
+      yes: `Keep ${title(process)}`
+    }, 'POST', path('processes', process.interpreterGroupId, 'keep')),
+
     move(process) {
       const others = servers.filter(server => server.state === 'ONLINE' && server.id !== process.server);
       ask({

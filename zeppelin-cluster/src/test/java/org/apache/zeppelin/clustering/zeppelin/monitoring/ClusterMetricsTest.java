@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.monitoring;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
@@ -19,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
+import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
@@ -60,6 +63,7 @@ public class ClusterMetricsTest {
     metrics.servers(() -> status, () -> true, () -> 2, commits);
     metrics.notes(() -> 5, () -> 6, new OperationMetrics(now::get));
     metrics.processes(new ProcessMetrics(now::get));
+    metrics.unused(new IdleMetrics(), mock(WarmProcesses.class));
     metrics.storage(() -> new NoteCopies(false, 4, 1, 0), () -> 1L << 30);
     metrics.mirror(() -> Optional.of(Duration.ofSeconds(40)), () -> 3);
     List<BackupReport> backups =

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests the end of idle processes on two servers. Each case has its own interpreter settings. */
+public class IdleProcessesIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final String TIMEOUT = "zeppelin.cluster.idle.timeout.ms";
+  private static final String MEMORY = "zeppelin.cluster.process.memory.mb";
+  private static final String AFRESH = "has started afresh";
+
+  private static RealCluster cluster;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    List<String> options = new ArrayList<>();
+    for (String setting :
+        List.of(
+            "idle.check.ms=200",
+            "heartbeat.interval.ms=300",
+            "load.window.ms=300",
+            "placement.threshold.cpu=1",
+            "placement.user.memory.mb=10000")) {
+      options.addAll(List.of("--set", "zeppelin.cluster." + setting));
+    }
+    cluster =
+        RealCluster.up(FOLDER.newFolder("cluster").toPath(), 2, options.toArray(new String[0]));
+    cluster.awaitOnline(2);
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static void setting(String name, Map<String, String> properties) throws Exception {
+    JsonObject setting = cluster.setting(1, "sample");
+    setting.addProperty("name", name);
+    setting.add("dependencies", new JsonArray());
+    properties.forEach((key, value) -> ZeppelinClient.setProperty(setting, key, value));
+    cluster.post(1, "/interpreter/setting", setting);
+    cluster.await(
+        "the setting",
+        () -> cluster.get(2, "/interpreter/setting").toString(),
+        all -> all.contains('"' + name + '"'));
+  }
+
+  private static JsonObject status() throws IOException, InterruptedException {
+    return cluster.get(1, "/cluster/status").getAsJsonObject();
+  }
+
+  /** Empty if the setting has no process. */
+  private static JsonObject process(String setting) throws IOException, InterruptedException {
+    for (JsonElement process : status().getAsJsonArray("processes")) {
+      if (process.getAsJsonObject().get("setting").getAsString().equals(setting)) {
+        return process.getAsJsonObject();
+      }
+    }
+    return new JsonObject();
+  }
+
+  private static boolean has(JsonObject process, String field, String value) {
+    return process.has(field) && process.get(field).getAsString().equals(value);
+  }
+
+  /** The messages of a paragraph that has succeeded. */
+  private static List<String> result(int server, String note, String paragraph) throws Exception {
+    JsonObject ended =
+        cluster.await(
+            "the end of the run",
+            () -> cluster.paragraphOf(server, note, paragraph),
+            p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+    assertEquals(ended.toString(), "FINISHED", ended.get("status").getAsString());
+    List<String> messages = new ArrayList<>();
+    for (JsonElement message : ended.getAsJsonObject("results").getAsJsonArray("msg")) {
+      messages.add(message.getAsJsonObject().get("data").getAsString().trim());
+    }
+    return messages;
+  }
+
+  private static void awaitNotices(Browser browser, int count, String text) throws Exception {
+    cluster.await(
+        "the notice",
+        () -> browser.heard("ERROR_INFO"),
+        all -> all.stream().filter(one -> one.toString().contains(text)).count() >= count);
+  }
+
+  @Test
+  public void onlyIdleProcessesEndAndRunsDuringTheEndSucceed() throws Exception {
+    for (String name : List.of("busy", "between", "forgotten")) {
+      setting(name, Map.of(TIMEOUT, "3000"));
+    }
+    Path go = FOLDER.getRoot().toPath().resolve("go");
+    String whole =
+        cluster.note(1, "whole", "%between set x 1", "%busy wait " + go, "%between get x");
+    cluster.post(1, "/cluster/runs/" + whole, null);
+    cluster.await("the second paragraph", () -> process("busy"), p -> has(p, "runs", "1"));
+    List<String> notes = new ArrayList<>();
+    for (int server = 1; server <= 2; server++) {
+      String[] texts = Collections.nCopies(4, "%forgotten echo hi").toArray(new String[0]);
+      notes.add(cluster.note(server, "forgotten " + server, texts));
+    }
+    List<List<String>> ids =
+        List.of(cluster.paragraphIds(1, notes.get(0)), cluster.paragraphIds(2, notes.get(1)));
+
+    try (Browser browser = Browser.open(cluster, 2, notes.get(0))) {
+      for (int i = 0; i < 2; i++) {
+        cluster.run(i + 1, notes.get(i), ids.get(i).get(0)).success();
+      }
+      awaitNotices(browser, 1, "Its process is stopped after 3 s without use");
+      cluster.await("the stop", () -> process("forgotten"), p -> !has(p, "state", "RUNNING"));
+    }
+    for (int p = 1; p < 4; p++) {
+      for (int i = 0; i < 2; i++) {
+        cluster.start(i + 1, notes.get(i), ids.get(i).get(p));
+      }
+    }
+    for (int i = 0; i < 2; i++) {
+      List<String> reasons = new ArrayList<>();
+      for (String paragraph : ids.get(i).subList(1, 4)) {
+        List<String> messages = result(i + 1, notes.get(i), paragraph);
+        assertEquals("hi", messages.get(0));
+        reasons.addAll(messages.subList(1, messages.size()));
+      }
+      assertEquals(
+          List.of(
+              "Interpreter forgotten has started afresh, without its earlier variables. Its process"
+                  + " was stopped after 3 s without use."),
+          reasons);
+    }
+
+    Files.createFile(go);
+    assertEquals(List.of("1"), result(1, whole, cluster.paragraphIds(1, whole).get(2)));
+  }
+
+  @Test
+  public void anIdleProcessGivesWayAfterANoticeAndAnotherOneDoesNot() throws Exception {
+    setting("yielding", Map.of(MEMORY, "6000", "zeppelin.cluster.idle.evict.ms", "1000"));
+    setting("staying", Map.of(MEMORY, "6000"));
+    String note = cluster.note(1, "yielding");
+    String paragraph = cluster.paragraph(1, note, "%yielding echo hi");
+    cluster.run(1, note, paragraph).success();
+    JsonObject idle =
+        cluster.await("the limit", () -> process("yielding"), p -> has(p, "evictable", "true"));
+    assertTrue(status().getAsJsonObject("unused").get("idleMemory").getAsLong() > 0);
+    String path = "/cluster/processes/" + idle.get("interpreterGroupId").getAsString();
+    int other = 3 - cluster.numberOf(1, idle.get("server").getAsString());
+
+    try (Browser late = Browser.open(cluster, 2, note)) {
+      awaitNotices(late, 1, "if another start needs its memory");
+      // Both start the idle time again, so another notice follows.
+      cluster.post(other, path + "/keep", null);
+      awaitNotices(late, 2, "choose Keep");
+      cluster.post(
+          1, path + "/move", Map.of("server", cluster.server(1, other).get("id").getAsString()));
+      awaitNotices(late, 3, "choose Keep");
+    }
+    cluster.await("the limit", () -> process("yielding"), p -> has(p, "evictable", "true"));
+    cluster.run(3 - other, "%staying echo hi").success();
+    assertEquals(0, process("yielding").size());
+
+    RealCluster.Outcome refused = cluster.run(1, note, paragraph);
+    assertEquals("ERROR", refused.code);
+    assertTrue(refused.text, refused.text.contains("zeppelin.cluster.placement.user.memory.mb"));
+    cluster.put(1, "/interpreter/setting/restart/staying", null);
+    cluster.run(1, note, paragraph).success();
+    String reason = result(1, note, paragraph).get(1);
+    assertTrue(reason, reason.contains(AFRESH) && reason.contains("another start needed"));
+    cluster.put(1, "/interpreter/setting/restart/yielding", null);
+  }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+
+/** Decides which process gives way to a start, and what a user's processes count. Pure. */
+final class Eviction {
+
+  /** A process or a claim of any server. Immutable. */
+  static final class Holder {
+    final Entry entry;
+    private final ProcessEntry process;
+    private final boolean warm;
+    private final ProcessDetails details;
+
+    /**
+     * @param warm true if it is warm and unused
+     * @param details as its manager last reported them
+     */
+    Holder(Entry entry, boolean warm, ProcessDetails details) {
+      this.entry = entry;
+      this.process = entry.getValue().getProcess();
+      this.warm = warm;
+      this.details = details;
+    }
+
+    private boolean is(ProcessState state) {
+      return process.getState() == state;
+    }
+  }
+
+  private final long epoch;
+  private final String user;
+  private final List<Holder> others;
+
+  /**
+   * @param all including the claim of the start, if it has one
+   */
+  Eviction(String interpreterGroupId, String user, List<Holder> all) {
+    Map<Boolean, List<Holder>> parts =
+        all.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    h -> h.process.getInterpreterGroupId().equals(interpreterGroupId)));
+    this.epoch =
+        parts.get(true).stream().mapToLong(h -> h.entry.getEpoch()).min().orElse(Long.MAX_VALUE);
+    this.user = user;
+    this.others = parts.get(false);
+  }
+
+  /**
+   * The memory of the user's other processes. Of the starts under way, only the earlier ones count,
+   * so that two starts at the same time do not refuse each other.
+   *
+   * @param expected bytes that a process of a setting counts at least
+   */
+  long bytesOfUser(ToLongFunction<String> expected) {
+    return others.stream()
+        .filter(h -> h.process.getUserName().equals(user) && !h.process.isExisting())
+        .filter(h -> !h.is(ProcessState.STARTING) || h.entry.getEpoch() < epoch)
+        .mapToLong(
+            h ->
+                Math.max(h.details.getMemoryUsed(), expected.applyAsLong(h.process.getSettingId())))
+        .sum();
+  }
+
+  /** True if a process in the way is ending, or may be stopped now or when it has started. */
+  boolean helps(Map<String, Shortage> shortages) {
+    return victim(shortages).isPresent()
+        || inTheWay(shortages).anyMatch(h -> h.warm || h.is(ProcessState.STOPPING));
+  }
+
+  /** The process to stop now: the oldest warm one, else the one that has been idle longest. */
+  Optional<Holder> victim(Map<String, Shortage> shortages) {
+    long stopping = inTheWay(shortages).filter(h -> h.is(ProcessState.STOPPING)).count();
+    if (inTheWay(shortages).anyMatch(h -> h.warm && !h.is(ProcessState.STOPPING))) {
+      // Each start may have one process stopped at a time.
+      long starts = 1 + others.stream().filter(h -> !h.warm && h.is(ProcessState.STARTING)).count();
+      return inTheWay(shortages)
+          .filter(h -> h.warm && h.is(ProcessState.RUNNING) && stopping < starts)
+          .min(Comparator.comparingLong(h -> h.entry.getEpoch()));
+    }
+    return inTheWay(shortages)
+        .filter(h -> stopping == 0 && h.is(ProcessState.RUNNING) && h.details.isEvictable())
+        .filter(h -> shortages.get(h.process.getManager()).isOfMemory())
+        .max(Comparator.comparingLong(h -> h.details.getIdleMillis()));
+  }
+
+  private Stream<Holder> inTheWay(Map<String, Shortage> shortages) {
+    return others.stream()
+        .filter(h -> shortages.containsKey(h.process.getManager()))
+        .filter(
+            h ->
+                !shortages.get(h.process.getManager()).isOfUser()
+                    || h.process.getUserName().equals(user));
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.interpreters.Room;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.interpreters.placement.ExpectedMemory;
+import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.IdleCalls;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes room for the starts that this server has claimed, on any server. Thread-safe. */
+public final class Evictions implements Room {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(Evictions.class);
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final Peers peers;
+  private final IdleCalls here;
+  private final LocalIdle local;
+  private final long budgetBytes;
+  private final long callMillis;
+
+  /**
+   * @param here handles the calls for processes of this server
+   */
+  public Evictions(
+      Metadata metadata,
+      Servers servers,
+      Peers peers,
+      IdleCalls here,
+      LocalIdle local,
+      IdleSettings settings,
+      long callMillis) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.peers = peers;
+    this.here = here;
+    this.local = local;
+    this.budgetBytes = settings.budgetBytes;
+    this.callMillis = callMillis;
+  }
+
+  /** A user's only process may always start. */
+  @Override
+  public Optional<String> overBudget(GroupRequest request) {
+    if (budgetBytes == 0) {
+      return Optional.empty();
+    }
+    long held = eviction(request).bytesOfUser(id -> ExpectedMemory.bytes(local.properties(id)));
+    long needed = ExpectedMemory.bytes(request.properties());
+    if (held == 0 || held + needed <= budgetBytes) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The processes of user "
+            + request.userName()
+            + " count "
+            + Words.size(held)
+            + " of memory, and this one needs "
+            + Words.size(needed)
+            + ". The limit is "
+            + Words.size(budgetBytes)
+            + " ("
+            + IdleSettings.BUDGET
+            + "). Stop one of your interpreters first.");
+  }
+
+  @Override
+  public boolean make(GroupRequest request, Map<String, Shortage> shortages) {
+    if (shortages.isEmpty()) {
+      return false;
+    }
+    Eviction eviction = eviction(request);
+    eviction.victim(shortages).ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
+    return eviction.helps(shortages);
+  }
+
+  private void evict(RunningProcess process) {
+    try {
+      if (process.manager().equals(servers.id())) {
+        here.evictProcess(process.ref());
+      } else {
+        peers.callIdempotent(
+            process.manager(),
+            callMillis,
+            client -> {
+              client.evictProcess(process.ref());
+              return null;
+            });
+      }
+    } catch (TException e) {
+      LOGGER.info("Process not evicted process={}: {}", process, e.getMessage());
+    }
+  }
+
+  private Eviction eviction(GroupRequest request) {
+    Map<String, Map<String, ProcessDetails>> reported = new HashMap<>();
+    for (ServerLoad load : servers.loads().getServers()) {
+      if (load.isSetDetails() && load.getDetails().isSetProcesses()) {
+        reported.put(load.getServer(), load.getDetails().getProcesses());
+      }
+    }
+    MetadataView view = metadata.local();
+    List<Eviction.Holder> all = new ArrayList<>();
+    for (Entry entry : view.list(Keys.PROCESS_PREFIX)) {
+      ProcessEntry process = entry.getValue().getProcess();
+      ProcessDetails details =
+          reported
+              .getOrDefault(process.getManager(), Map.of())
+              .getOrDefault(process.getInterpreterGroupId(), new ProcessDetails());
+      all.add(new Eviction.Holder(entry, WarmProcesses.isUnused(view, entry), details));
+    }
+    return new Eviction(request.interpreterGroupId(), request.userName(), all);
+  }
+}

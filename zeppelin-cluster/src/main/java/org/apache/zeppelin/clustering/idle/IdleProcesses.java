@@ -1,0 +1,535 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
+import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.IdleCalls;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
+import org.apache.zeppelin.clustering.servers.CallFailure;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ServerSettings;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the processes that this server manages, warns their users, and stops the idle ones. Life
+ * cycle: new, {@link #start started}, {@link #close closed}. Thread-safe; methods block.
+ *
+ * <p>A stop has three steps. Every server confirms that it has no run for the process, and holds
+ * new ones back. The manager refuses all further runs, unless one has begun. Every server then
+ * forgets the process and releases the runs, which get the next process.
+ */
+public final class IdleProcesses implements IdleCalls, AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(IdleProcesses.class);
+
+  /** Shorter than the time for which a server waits for a request that it has forwarded. */
+  private static final long HOLD_MILLIS = 3_000;
+
+  private static final long ASK_MILLIS = 1_500;
+
+  /** Two heartbeat intervals and the delivery of a third heartbeat. */
+  private static final int REPORT_HEARTBEATS = 3;
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final Peers peers;
+  private final InterpreterCluster cluster;
+  private final OwnProcesses own;
+  private final LocalIdle local;
+  private final IdleSettings settings;
+  private final long reportMillis;
+  private final long loadMillis;
+  private final LongSupplier nanoTicker;
+  private final IdleRecords records;
+  private final RunGate gate = new RunGate(HOLD_MILLIS);
+  private final IdleMetrics metrics = new IdleMetrics();
+  private final Map<ProcessRef, Watched> watched = new HashMap<>();
+  private final ScheduledExecutorService thread = DaemonThreads.scheduler("cluster-idle");
+  private volatile Map<String, Shown> shown = Map.of();
+  private volatile Supplier<Set<ProcessRef>> usedByNoteRuns = Set::of;
+  private volatile Supplier<Set<String>> runningNotes = Set::of;
+
+  /** Until then, the measured load of this server includes a process that was stopped. */
+  private volatile long staleLoadMillis;
+
+  /** One process. Guarded by the lock of the outer object. */
+  private static final class Watched {
+    private final ProcessRef ref;
+    private final IdleClock clock;
+    private Entry entry;
+    private boolean warm;
+    private IdleLimit limit = IdleLimit.NONE;
+    private String fault = "";
+
+    private Watched(ProcessRef ref, IdleClock clock) {
+      this.ref = ref;
+      this.clock = clock;
+    }
+
+    private ProcessEntry process() {
+      return entry.getValue().getProcess();
+    }
+  }
+
+  /** What heartbeats report of a warm or idle process. Immutable. */
+  private static final class Shown {
+    private final boolean warm;
+    private final boolean idle;
+    private final boolean evictable;
+    private final long sinceMillis;
+    private final long limitMillis;
+
+    private Shown(Watched it, long nowMillis) {
+      this.warm = it.warm;
+      this.idle = it.clock.isIdle();
+      this.evictable = it.clock.isEvictable(it.limit, nowMillis);
+      this.sinceMillis = nowMillis - it.clock.idleMillis(nowMillis);
+      this.limitMillis = it.limit.stopMillis;
+    }
+
+    private List<Object> state() {
+      return List.of(warm, evictable, idle ? sinceMillis : "in use");
+    }
+  }
+
+  /**
+   * @param nanoTicker monotonic time of this machine
+   */
+  public IdleProcesses(
+      Metadata metadata,
+      Servers servers,
+      Peers peers,
+      InterpreterCluster cluster,
+      LocalIdle local,
+      IdleSettings settings,
+      ServerSettings heartbeats,
+      LongSupplier nanoTicker) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.peers = peers;
+    this.cluster = cluster;
+    this.own = cluster.own();
+    this.local = local;
+    this.settings = settings;
+    this.reportMillis = REPORT_HEARTBEATS * heartbeats.heartbeatIntervalMillis();
+    this.loadMillis = heartbeats.loadWindowMillis() + reportMillis;
+    this.nanoTicker = nanoTicker;
+    this.records = new IdleRecords(metadata);
+    this.staleLoadMillis = now();
+  }
+
+  /**
+   * @param usedProcesses those that the present runs of whole notes have used
+   * @param notes the notes of these runs
+   */
+  public void start(Supplier<Set<ProcessRef>> usedProcesses, Supplier<Set<String>> notes) {
+    usedByNoteRuns = usedProcesses;
+    runningNotes = notes;
+    servers.details().add(this::addTo);
+    long millis = settings.checkMillis;
+    DaemonThreads.repeat(thread, this::check, millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  public RunGate gate() {
+    return gate;
+  }
+
+  public IdleRecords records() {
+    return records;
+  }
+
+  public IdleMetrics metrics() {
+    return metrics;
+  }
+
+  private long now() {
+    return TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong());
+  }
+
+  void check() {
+    try {
+      // One at a time, so that a start that needs room waits for one process at most.
+      observe().forEach(this::step);
+    } catch (MetadataException e) {
+      LOGGER.debug("Idle processes not checked", e);
+    } finally {
+      publish();
+    }
+  }
+
+  private synchronized List<Watched> observe() {
+    Map<ProcessRef, Long> uses = new HashMap<>();
+    for (Entry entry : own.entries()) {
+      ProcessRef ref = RunningProcess.of(entry).ref();
+      update(ref, entry);
+      uses.put(ref, own.uses(ref));
+    }
+    watched.keySet().retainAll(uses.keySet());
+    // An idle process needs no request to the leader: each further run changes its uses.
+    boolean allIdle = watched.values().stream().allMatch(it -> it.clock.isIdle());
+    Predicate<String> running = allIdle ? any -> false : running();
+    Predicate<ProcessRef> needed = watched.isEmpty() ? any -> false : neededByNoteRuns();
+    for (Watched it : watched.values()) {
+      boolean runs = !it.clock.isIdle() && running.test(it.ref.getInterpreterGroupId());
+      it.clock.observe(uses.get(it.ref), runs || (!it.warm && needed.test(it.ref)), now());
+    }
+    return List.copyOf(watched.values());
+  }
+
+  /** A new leader lacks the reports of some servers, which can then run anything. */
+  private Predicate<String> running() {
+    Set<String> silent = new HashSet<>(peers.others(""));
+    Set<String> groups = new HashSet<>();
+    for (ServerLoad load : servers.loads().getServers()) {
+      silent.remove(load.getServer());
+      groups.addAll(load.isSetRuns() ? load.getRuns().keySet() : Set.of());
+    }
+    return group -> !silent.isEmpty() || groups.contains(group);
+  }
+
+  /** A run of a whole note can also need variables from before its start. */
+  private Predicate<ProcessRef> neededByNoteRuns() {
+    Set<ProcessRef> used = usedByNoteRuns.get();
+    Set<String> notes = runningNotes.get();
+    ProcessRuns runs = cluster.runs().ofProcesses();
+    return ref ->
+        used.contains(ref)
+            || (!notes.isEmpty()
+                && !Collections.disjoint(notes, runs.notesOf(ref.getInterpreterGroupId())));
+  }
+
+  private Watched update(ProcessRef ref, Entry entry) {
+    Watched it =
+        watched.computeIfAbsent(ref, any -> new Watched(ref, new IdleClock(reportMillis, now())));
+    MetadataView view = metadata.local();
+    boolean warm = WarmProcesses.isUnused(view, entry);
+    if (warm != it.warm) {
+      it.clock.used(now());
+    }
+    it.entry = entry;
+    it.warm = warm;
+    Map<String, String> properties = local.properties(it.process().getSettingId());
+    try {
+      IdleLimit limit =
+          warm
+              ? settings.ofWarm(properties, WarmProcesses.keepMillis(view, entry))
+              : settings.ofUsed(properties, local.hasVariables(it.process()));
+      // Nobody could start a process of an administrator again.
+      it.limit = it.process().isExisting() ? IdleLimit.NONE : limit;
+    } catch (IllegalArgumentException e) {
+      it.limit = IdleLimit.NONE;
+      if (!it.fault.equals(e.getMessage())) {
+        it.fault = e.getMessage();
+        LOGGER.warn(
+            "Process has no idle limit setting={}: {}", it.process().getSettingName(), it.fault);
+      }
+    }
+    return it;
+  }
+
+  private synchronized void step(Watched it) {
+    if (own.uses(it.ref) != it.clock.uses() || !watched.containsKey(it.ref)) {
+      return;
+    }
+    switch (it.clock.next(it.limit, now())) {
+      case ASK:
+        isQuiet(it);
+        break;
+      case WARN:
+        warn(it);
+        break;
+      case STOP:
+        stop(it, false);
+        break;
+      default:
+        break;
+    }
+  }
+
+  /** Work in the background counts as a use. */
+  private boolean isQuiet(Watched it) {
+    it.clock.asked(now());
+    boolean works = !it.warm && local.worksInBackground(it.process());
+    if (works) {
+      it.clock.used(now());
+    }
+    return !works;
+  }
+
+  private void warn(Watched it) {
+    Optional<ProcessUsage> usage = isQuiet(it) ? unused(it, false) : Optional.empty();
+    if (usage.isPresent()) {
+      String text = it.limit.notice(it.process().getSettingName());
+      IdleRecords.Message notice = new IdleRecords.Message(it.entry, text, usage.get());
+      if (records.warn(it.ref.getInterpreterGroupId(), notice, servers.requireSession())) {
+        LOGGER.info("Users of an idle process warned group={}", it.ref.getInterpreterGroupId());
+        it.clock.warned(now());
+      }
+    }
+  }
+
+  /**
+   * Asks all servers.
+   *
+   * @return who has used the process; empty if it is in use, or may be
+   */
+  private Optional<ProcessUsage> unused(Watched it, boolean hold) {
+    ProcessUsage all = askUsage(it.ref, hold);
+    all.addToNoteIds(it.process().getNoteId());
+    AtomicBoolean silent = new AtomicBoolean();
+    Map<String, ProcessUsage> others =
+        peers.callOthers(
+            servers.id(),
+            ASK_MILLIS,
+            client -> client.askUsage(it.ref, hold),
+            (server, e) -> {
+              LOGGER.info(
+                  "Use of a process unknown server={} process={}: {}",
+                  server,
+                  it.ref,
+                  e.getMessage());
+              silent.set(true);
+            });
+    for (ProcessUsage other : others.values()) {
+      all.setInUse(all.isInUse() || other.isInUse());
+      all.getNoteIds().addAll(other.getNoteIds());
+      all.getUserNames().addAll(other.getUserNames());
+    }
+    // A warm process must give way also while a server is down or has a former release.
+    if (all.isInUse() || (!it.warm && (silent.get() || neededByNoteRuns().test(it.ref)))) {
+      it.clock.used(now());
+      return Optional.empty();
+    }
+    return Optional.of(all);
+  }
+
+  private void stop(Watched it, boolean evicted) {
+    // Without a lease, the stop could not be recorded, and the process may have another manager.
+    servers.requireSession();
+    long uses = it.warm ? own.uses(it.ref) : it.clock.uses();
+    if (!isQuiet(it)) {
+      return;
+    }
+    String why =
+        "after "
+            + IdleLimit.time(evicted ? it.clock.idleMillis(now()) : it.limit.stopMillis)
+            + " without use"
+            + (evicted ? ", because another start needed the room" : "");
+    Optional<Runnable> end = Optional.empty();
+    try {
+      end =
+          unused(it, true)
+              .filter(any -> !it.warm || WarmProcesses.isUnused(metadata.local(), it.entry))
+              .flatMap(usage -> own.beginStop(it.ref, uses, why, record(it, why, usage)));
+    } finally {
+      release(it.ref, end.isPresent());
+    }
+    if (end.isPresent()) {
+      watched.remove(it.ref);
+      metrics.stopped(it.warm ? IdleMetrics.Kind.WARM : IdleMetrics.Kind.IDLE, evicted);
+      Runnable rest = end.get();
+      staleLoadMillis = now() + loadMillis;
+      DaemonThreads.start(
+          "cluster-process-end",
+          () -> {
+            rest.run();
+            staleLoadMillis = now() + loadMillis;
+          });
+    }
+  }
+
+  private List<Command> record(Watched it, String why, ProcessUsage usage) {
+    String text =
+        "Interpreter "
+            + it.process().getSettingName()
+            + " has started afresh, without its earlier variables. Its process was stopped "
+            + why
+            + ".";
+    String group = it.ref.getInterpreterGroupId();
+    return it.limit.variables
+        ? records.stopped(group, new IdleRecords.Message(it.entry, text, usage))
+        : List.of();
+  }
+
+  private void release(ProcessRef ref, boolean stopping) {
+    releaseRuns(ref, stopping);
+    peers.callOthers(
+        servers.id(),
+        ASK_MILLIS,
+        client -> {
+          client.releaseRuns(ref, stopping);
+          return null;
+        },
+        (server, e) -> LOGGER.debug("Runs not released server={} process={}", server, ref, e));
+  }
+
+  private synchronized void publish() {
+    Map<String, Shown> next = new HashMap<>();
+    Set<String> warned = new HashSet<>();
+    boolean changed = watched.size() != shown.size();
+    for (Watched it : watched.values()) {
+      String group = it.ref.getInterpreterGroupId();
+      Shown present = new Shown(it, now());
+      next.put(group, present);
+      changed |= !shown.containsKey(group) || !shown.get(group).state().equals(present.state());
+      if (it.clock.isWarned()) {
+        warned.add(group);
+      }
+    }
+    shown = next;
+    if (changed) {
+      servers.details().changed();
+    }
+    servers.session().ifPresent(session -> records.withdrawExcept(warned, session));
+  }
+
+  /** Completes the details that the processes have already. */
+  private void addTo(ServerDetails details) {
+    details.setWarmStarts(cluster.warm().started()).setWarmUses(cluster.warm().used());
+    Map<IdleMetrics.Kind, List<Long>> bytes = new HashMap<>();
+    shown.forEach(
+        (group, it) -> {
+          ProcessDetails process = details.getProcesses().get(group);
+          if (process == null || !(it.warm || it.idle)) {
+            return;
+          }
+          IdleMetrics.Kind kind = it.warm ? IdleMetrics.Kind.WARM : IdleMetrics.Kind.IDLE;
+          bytes.computeIfAbsent(kind, any -> new ArrayList<>()).add(process.getMemoryUsed());
+          long idleMillis = now() - it.sinceMillis;
+          long wallSince = System.currentTimeMillis() - idleMillis;
+          process.setIdleMillis(idleMillis).setEvictable(it.evictable);
+          if (process.isSetLastUseMillis()) {
+            process.setLastUseMillis(wallSince);
+          }
+          if (it.limitMillis > 0) {
+            process.setStopMillis(wallSince + it.limitMillis);
+          }
+        });
+    metrics.measured(bytes);
+  }
+
+  /**
+   * Starts the idle time of a process again, on any server.
+   *
+   * @param mayKeep tests the user for whom the process was started
+   * @return false if the group has no such running process
+   * @throws IOException if its manager does not answer
+   */
+  public boolean keep(String interpreterGroupId, Predicate<String> mayKeep) throws IOException {
+    Optional<RunningProcess> found =
+        Blocking.await(metadata.get(Keys.process(interpreterGroupId)))
+            .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
+            .filter(entry -> mayKeep.test(entry.getValue().getProcess().getUserName()))
+            .map(RunningProcess::of);
+    if (found.isEmpty()) {
+      return false;
+    }
+    String manager = found.get().manager();
+    ProcessRef ref = found.get().ref();
+    try {
+      return manager.equals(servers.id())
+          ? keepProcess(ref)
+          : peers.callIdempotent(manager, HOLD_MILLIS, client -> client.keepProcess(ref));
+    } catch (TException e) {
+      LOGGER.info("Process not kept process={}: {}", ref, CallFailure.reason(manager, e));
+      throw new IOException(
+          "The process of "
+              + interpreterGroupId
+              + " was not kept, because its server does not answer. Try again",
+          e);
+    }
+  }
+
+  // Calls of managers, and of servers that need room. Also called for this server itself.
+
+  @Override
+  public ProcessUsage askUsage(ProcessRef process, boolean hold) {
+    String group = process.getInterpreterGroupId();
+    // In the order in which a paragraph passes them.
+    boolean inUse =
+        (hold && !gate.hold(group))
+            || local.hasJobs(group)
+            || cluster.runs().counts().containsKey(group);
+    if (hold && inUse) {
+      gate.release(group);
+    }
+    ProcessRuns runs = cluster.runs().ofProcesses();
+    return new ProcessUsage(inUse, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
+  }
+
+  @Override
+  public void releaseRuns(ProcessRef process, boolean stopping) {
+    try {
+      if (stopping) {
+        local.forget(process);
+      }
+    } finally {
+      gate.release(process.getInterpreterGroupId());
+    }
+  }
+
+  @Override
+  public synchronized void evictProcess(ProcessRef process) {
+    try {
+      own.entries().stream()
+          .filter(entry -> RunningProcess.of(entry).ref().equals(process))
+          .findAny()
+          .map(entry -> update(process, entry))
+          .filter(
+              it -> it.warm || (it.clock.isEvictable(it.limit, now()) && now() >= staleLoadMillis))
+          .ifPresent(it -> stop(it, true));
+    } catch (MetadataException e) {
+      LOGGER.info("Process not evicted process={}: {}", process, e.getMessage());
+    }
+  }
+
+  @Override
+  public boolean keepProcess(ProcessRef process) {
+    boolean kept = own.touch(process);
+    if (kept && !thread.isShutdown()) {
+      // So that the page shows the effect at once.
+      thread.execute(this::check);
+    }
+    return kept;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.LocalIdle;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
+import org.apache.zeppelin.interpreter.InterpreterSettingManager;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks at Zeppelin's settings, queues and processes for the checks of idle processes. */
+@TouchesZeppelin("know whether a process is idle")
+public final class ZeppelinIdle implements LocalIdle {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinIdle.class);
+  private static final String MARKDOWN = "org.apache.zeppelin.markdown.Markdown";
+
+  private final InterpreterSettingManager settings;
+  private final ZeppelinGroups groups;
+  private final ZeppelinProcesses processes;
+
+  public ZeppelinIdle(
+      InterpreterSettingManager settings, ZeppelinGroups groups, ZeppelinProcesses processes) {
+    this.settings = settings;
+    this.groups = groups;
+    this.processes = processes;
+  }
+
+  /**
+   * The group in which Zeppelin is about to run the paragraph; null if it will report an error.
+   *
+   * @param requested the group of a client session; null for any other run
+   */
+  public static String groupOf(Paragraph paragraph, String requested) {
+    try {
+      return requested != null
+          ? requested
+          : paragraph.getBindedInterpreter().getInterpreterGroup().getId();
+    } catch (InterpreterNotFoundException | RuntimeException e) {
+      LOGGER.debug("Paragraph has no interpreter paragraph={}", paragraph.getId(), e);
+      return null;
+    }
+  }
+
+  @Override
+  public Map<String, String> properties(String settingId) {
+    InterpreterSetting setting = settings.get(settingId);
+    return setting == null
+        ? Map.of()
+        : InterpreterProcessProvider.strings(setting.getJavaProperties());
+  }
+
+  @Override
+  public boolean hasJobs(String interpreterGroupId) {
+    ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
+    return group != null
+        && List.copyOf(group.values()).stream()
+            .flatMap(List::stream)
+            .map(Interpreter::getScheduler)
+            .anyMatch(scheduler -> DroppedScheduler.hasJobs(interpreterGroupId, scheduler));
+  }
+
+  @Override
+  public void forget(ProcessRef process) {
+    groups.forget(process.getInterpreterGroupId(), process.getEpoch(), "its process is idle");
+  }
+
+  @Override
+  public boolean hasVariables(ProcessEntry process) {
+    return !classes(process).equals(Set.of(MARKDOWN));
+  }
+
+  @Override
+  public boolean worksInBackground(ProcessEntry process) {
+    Set<String> names = new HashSet<>(classes(process));
+    Optional.ofNullable(settings.get(process.getSettingId()))
+        .ifPresent(setting -> names.add(setting.getGroup()));
+    if (names.stream().noneMatch(name -> name.toLowerCase(Locale.ROOT).contains("spark"))) {
+      return false;
+    }
+    Collection<String> work = processes.backgroundWork(process);
+    if (!work.isEmpty()) {
+      LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);
+    }
+    return !work.isEmpty();
+  }
+
+  private static Set<String> classes(ProcessEntry process) {
+    return process.isSetSessions()
+        ? process.getSessions().values().stream().flatMap(Set::stream).collect(Collectors.toSet())
+        : Set.of();
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.release;
+
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.helium.Application;
+import org.apache.zeppelin.helium.ApplicationContext;
+import org.apache.zeppelin.helium.ApplicationException;
+import org.apache.zeppelin.resource.ResourceSet;
+
+/**
+ * Reports Spark jobs and streaming queries that run without a paragraph.
+ *
+ * <p>This class runs in the interpreter process, as a Helium application. {@link #unload} succeeds
+ * only if it is certain that there are none. It leaves nothing in the process.
+ */
+@TouchesZeppelin("ask a process for work in the background")
+public final class BackgroundWork extends Application {
+
+  public BackgroundWork(ApplicationContext context) {
+    super(context);
+  }
+
+  @Override
+  public void run(ResourceSet resources) {
+    // Zeppelin would send the output of this method to a paragraph.
+  }
+
+  @Override
+  public void unload() throws ApplicationException {
+    String work;
+    try {
+      work = hasStreams() ? "streaming queries" : hasJobs() ? "jobs" : "";
+    } catch (ReflectiveOperationException | LinkageError e) {
+      throw new ApplicationException("Spark does not tell its jobs: " + e, e);
+    }
+    if (!work.isEmpty()) {
+      // Zeppelin logs the exception.
+      ApplicationException answer = new ApplicationException("Not idle: Spark has active " + work);
+      answer.setStackTrace(new StackTraceElement[0]);
+      throw answer;
+    }
+  }
+
+  /** A query has its thread also between two batches, in any session and language. */
+  private static boolean hasStreams() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .anyMatch(
+            name ->
+                name.startsWith("stream execution thread for ")
+                    || name.startsWith("RecurringTimer - JobGenerator"));
+  }
+
+  /** Does not create a context. */
+  private static boolean hasJobs() throws ReflectiveOperationException {
+    Class<?> contexts = Class.forName("org.apache.spark.SparkContext$");
+    Object active = call(contexts.getField("MODULE$").get(null), "getActive");
+    return (Boolean) call(active, "isDefined")
+        && ((int[]) call(call(call(active, "get"), "statusTracker"), "getActiveJobIds")).length > 0;
+  }
+
+  private static Object call(Object target, String method) throws ReflectiveOperationException {
+    return target.getClass().getMethod(method).invoke(target);
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.junit.Test;
+
+public class EvictionTest {
+
+  private static final Map<String, Shortage> MEMORY = Map.of("a", Shortage.MEMORY);
+
+  private final List<Eviction.Holder> all = new ArrayList<>();
+
+  private ProcessDetails add(
+      String group, String user, String server, ProcessState state, boolean warm) {
+    ProcessEntry process = new ProcessEntry(group, "s", "s", user, "", state, server, "session");
+    ProcessDetails details = new ProcessDetails();
+    Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
+    all.add(new Eviction.Holder(entry, warm, details));
+    return details;
+  }
+
+  private void addIdle(String group, long millis, boolean evictable) {
+    add(group, "bob", "a", ProcessState.RUNNING, false)
+        .setIdleMillis(millis)
+        .setEvictable(evictable);
+  }
+
+  private Eviction eviction() {
+    return new Eviction("own", "ann", all);
+  }
+
+  private String victim(Map<String, Shortage> shortages) {
+    return eviction()
+        .victim(shortages)
+        .map(holder -> holder.entry.getValue().getProcess().getInterpreterGroupId())
+        .orElse("");
+  }
+
+  @Test
+  public void warmProcessesGoFirstThenTheLongestIdleThatMay() {
+    addIdle("kept", 900, false);
+    assertFalse(eviction().helps(MEMORY));
+    addIdle("short", 10, true);
+    addIdle("long", 20, true);
+    add("elsewhere", "bob", "b", ProcessState.RUNNING, true);
+    assertEquals("long", victim(MEMORY));
+    assertEquals("", victim(Map.of("a", Shortage.PROCESSES)));
+    add("warm", "bob", "a", ProcessState.RUNNING, true);
+    assertEquals("warm", victim(MEMORY));
+    assertEquals("warm", victim(Map.of("a", Shortage.PROCESSES)));
+  }
+
+  @Test
+  public void theLimitOfAUserStopsOnlyProcessesOfThisUser() {
+    add("of bob", "bob", "a", ProcessState.RUNNING, true);
+    addIdle("idle of bob", 20, true);
+    assertFalse(eviction().helps(Map.of("a", Shortage.USER_MEMORY)));
+    add("of ann", "ann", "a", ProcessState.RUNNING, true);
+    assertEquals("of ann", victim(Map.of("a", Shortage.USER_PROCESSES)));
+  }
+
+  @Test
+  public void noVariablesAreLostWhileAnotherProcessCanGiveWay() {
+    for (ProcessState state : List.of(ProcessState.STOPPING, ProcessState.STARTING)) {
+      all.clear();
+      addIdle("idle", 20, true);
+      add("other", "bob", "a", state, state == ProcessState.STARTING);
+      assertEquals("", victim(MEMORY));
+      assertTrue(eviction().helps(MEMORY));
+    }
+  }
+
+  @Test
+  public void eachStartStopsOneProcessAtATime() {
+    add("warm", "bob", "a", ProcessState.RUNNING, true);
+    add("ending", "bob", "a", ProcessState.STOPPING, true);
+    assertEquals("", victim(MEMORY));
+    add("second start", "bob", "a", ProcessState.STARTING, false);
+    assertEquals("warm", victim(MEMORY));
+  }
+
+  @Test
+  public void theBudgetCountsWarmProcessesAndEarlierStarts() {
+    add("large", "ann", "a", ProcessState.RUNNING, false).setMemoryUsed(5_000);
+    add("warm", "ann", "b", ProcessState.RUNNING, true).setMemoryUsed(1);
+    add("of bob", "bob", "a", ProcessState.RUNNING, false);
+    add("earlier", "ann", "b", ProcessState.STARTING, false);
+    add("own", "ann", "a", ProcessState.STARTING, false);
+    add("later", "ann", "a", ProcessState.STARTING, false);
+    assertEquals(5_200, eviction().bytesOfUser(setting -> 100));
+  }
+}

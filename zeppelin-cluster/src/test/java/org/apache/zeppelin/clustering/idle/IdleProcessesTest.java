@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
+import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ServerSettings;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.junit.Before;
+import org.junit.Test;
+
+/** The manager "a" of one process whose limit has passed, and another server "b". */
+public class IdleProcessesTest {
+
+  private static final ProcessRef REF = new ProcessRef("group", 7);
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final Servers servers = mock(Servers.class, RETURNS_DEEP_STUBS);
+  private final Peers peers = mock(Peers.class);
+  private final InterpreterCluster cluster = mock(InterpreterCluster.class, RETURNS_DEEP_STUBS);
+  private final OwnProcesses own = mock(OwnProcesses.class);
+  private final LocalIdle local = mock(LocalIdle.class);
+  private final ClusterService.Iface other = mock(ClusterService.Iface.class);
+  private final ProcessEntry process =
+      new ProcessEntry("group", "s", "s", "ann", "note", ProcessState.RUNNING, "a", "session")
+          .setHost("localhost");
+  private IdleProcesses idle;
+
+  @Before
+  public void create() throws TException {
+    Metadata metadata = mock(Metadata.class);
+    MetadataView view = mock(MetadataView.class);
+    when(metadata.local()).thenReturn(view);
+    when(servers.id()).thenReturn("a");
+    when(servers.session()).thenReturn(Optional.empty());
+    when(servers.loads()).thenReturn(new ClusterLoads("a", List.of()));
+    when(cluster.own()).thenReturn(own);
+    when(own.entries())
+        .thenReturn(List.of(new Entry().setEpoch(7).setValue(EntryValue.process(process))));
+    when(own.beginStop(any(), anyLong(), any(), any())).thenReturn(Optional.of(() -> {}));
+    when(other.askUsage(REF, true)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
+    when(peers.callOthers(any(), anyLong(), any(), any()))
+        .thenAnswer(call -> callOther(call.getArgument(2), call.getArgument(3)));
+    IdleSettings settings = new IdleSettings(1_000, 0, 0, 0, 1, 0);
+    idle =
+        new IdleProcesses(
+            metadata,
+            servers,
+            peers,
+            cluster,
+            local,
+            settings,
+            ServerSettings.defaults(),
+            nanos::get);
+  }
+
+  private Map<String, Object> callOther(RpcCall<?> call, BiConsumer<String, TException> failed) {
+    try {
+      return Collections.singletonMap("b", call.call(other));
+    } catch (TException e) {
+      failed.accept("b", e);
+      return Map.of();
+    }
+  }
+
+  private void passTheLimit() {
+    for (int i = 0; i < 3; i++) {
+      idle.check();
+      nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    }
+  }
+
+  private void assertKept() throws TException {
+    passTheLimit();
+    verify(local, never()).forget(any());
+    verify(other, never()).releaseRuns(REF, true);
+    assertEquals(0, idle.metrics().stops(IdleMetrics.Kind.IDLE, false));
+  }
+
+  @Test
+  public void allServersForgetAProcessThatIsStopped() throws TException {
+    passTheLimit();
+    verify(local).forget(REF);
+    verify(other).releaseRuns(REF, true);
+    assertEquals(1, idle.metrics().stops(IdleMetrics.Kind.IDLE, false));
+  }
+
+  @Test
+  public void aRunThatHasJustBegunKeepsItAndTheOthersAreReleased() throws TException {
+    when(own.beginStop(any(), anyLong(), any(), any())).thenReturn(Optional.empty());
+    assertKept();
+    verify(other).releaseRuns(REF, false);
+  }
+
+  @Test
+  public void aParagraphThatIsBeingSubmittedKeepsIt() throws TException {
+    idle.gate().enter("group");
+    assertKept();
+  }
+
+  @Test
+  public void aQueuedParagraphKeepsIt() throws TException {
+    when(local.hasJobs("group")).thenReturn(true);
+    assertKept();
+  }
+
+  @Test
+  public void aParagraphOfAnotherServerKeepsIt() throws TException {
+    when(other.askUsage(REF, true)).thenReturn(new ProcessUsage(true, Set.of(), Set.of()));
+    assertKept();
+  }
+
+  @Test
+  public void aServerThatDoesNotAnswerKeepsIt() throws TException {
+    when(other.askUsage(REF, true)).thenThrow(new TException("unknown call"));
+    assertKept();
+  }
+
+  @Test
+  public void aServerWithoutAHeartbeatAtTheLeaderKeepsIt() throws TException {
+    when(peers.others(any())).thenReturn(List.of("b"));
+    assertKept();
+  }
+
+  @Test
+  public void workInTheBackgroundKeepsIt() throws TException {
+    when(local.worksInBackground(any())).thenReturn(true);
+    assertKept();
+  }
+
+  @Test
+  public void anInvalidLimitKeepsIt() throws TException {
+    when(local.properties("s")).thenReturn(Map.of(IdleSettings.TIMEOUT, "soon"));
+    assertKept();
+  }
+
+  @Test
+  public void aProcessOfAnAdministratorIsKept() throws TException {
+    process.setExisting(true);
+    assertKept();
+  }
+
+  @Test
+  public void aUserCannotKeepTheProcessOfAnother() throws IOException {
+    Metadata metadata = mock(Metadata.class);
+    Optional<Entry> entry = Optional.of(own.entries().get(0));
+    when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
+    when(own.touch(REF)).thenReturn(true);
+    IdleSettings settings = new IdleSettings(0, 0, 0, 0, 1, 0);
+    idle =
+        new IdleProcesses(
+            metadata,
+            servers,
+            peers,
+            cluster,
+            local,
+            settings,
+            ServerSettings.defaults(),
+            nanos::get);
+    idle.close();
+    assertFalse(idle.keep("group", "bob"::equals));
+    assertTrue(idle.keep("group", "ann"::equals));
+  }
+}
