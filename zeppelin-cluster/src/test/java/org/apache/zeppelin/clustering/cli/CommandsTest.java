@@ -134,6 +134,26 @@ public class CommandsTest {
   }
 
   @Test
+  public void warmAndIdleProcessesAreShownAndCanBeKept() {
+    server.on(
+        "GET status",
+        "{\"processes\":[{\"warm\":true},"
+            + "{\"idleSeconds\":9,\"stopTime\":\"2000-01-01T00:00:00Z\"}],"
+            + "\"unused\":{\"warm\":1,\"warmMemory\":1024,\"idle\":1,\"idleMemory\":2048,"
+            + "\"warmStarts\":4,\"warmUses\":3}}");
+    server.on("POST processes/md/keep", 200, "OK", "It is kept", "null");
+    assertEquals(0, run("processes"));
+    for (String part :
+        List.of(
+            " warm",
+            "idle, stops in 0 s",
+            "Warm: 1 with 1.0 KB. Idle: 1 with 2.0 KB. Warm starts: 4, used: 3.")) {
+      assertTrue(out.toString(), out.toString().contains(part));
+    }
+    assertEquals(err.toString(), 0, run("keep", "md"));
+  }
+
+  @Test
   public void userWithoutTheRoleDoesNotSeeServers() {
     server.on("GET status", "{\"user\":\"bob\",\"admin\":false,\"adminRole\":\"boss\"}");
     assertEquals(ExitStatus.NOT_PERMITTED, run("servers"));
