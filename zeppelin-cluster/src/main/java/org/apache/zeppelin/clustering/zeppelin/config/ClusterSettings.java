@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
@@ -71,6 +72,7 @@ public final class ClusterSettings {
   private final MetadataSettings metadata;
   private final PlacementSettings placement;
   private final WarmSettings warm;
+  private final IdleSettings idle;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
   private final boolean keepOnStop;
@@ -130,6 +132,7 @@ public final class ClusterSettings {
             reader.fraction("zeppelin.cluster.warm.memory.fraction", 0.25),
             reader.number("zeppelin.cluster.warm.lead.ms", 90_000, 0),
             reader.number("zeppelin.cluster.warm.timeout.ms", 300_000, 1_000));
+    this.idle = PlacementReader.idle(reader);
     this.interpreters =
         new InterpreterSettings(
             reader.number("zeppelin.cluster.start.timeout.ms", 660_000, 1_000),
@@ -291,6 +294,10 @@ public final class ClusterSettings {
 
   public MetadataSettings metadata() {
     return metadata;
+  }
+
+  public IdleSettings idle() {
+    return idle;
   }
 
   public PlacementSettings placement() {
