@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -39,10 +40,12 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessDirectory processes;
   private final ProcessMetrics metrics;
   private final PendingConf conf;
+  private final Placement placement;
   private final ManagedProcesses managed;
   private final ProcessManager manager;
   private final OlderProcesses older;
   private final ProcessImport imports;
+  private final ServerChoice choice;
   private final ProcessFinder finder;
   private final SingleFlight sharedStarts;
   private final LostProcesses lost = new LostProcesses(REMEMBERED_LOSSES);
@@ -86,6 +89,7 @@ public final class InterpreterCluster implements AutoCloseable {
     KeyChanges changes = new KeyChanges();
     this.processes = new ProcessDirectory(metadata, peers, id);
     this.conf = new PendingConf(metadata, servers);
+    this.placement = placement;
 
     // Processes that this server manages.
     this.metrics = new ProcessMetrics(nanoTicker);
@@ -122,7 +126,7 @@ public final class InterpreterCluster implements AutoCloseable {
     StartClaims claims = new StartClaims(metadata, servers, retryingWriter);
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
     servers.details().reportWaiting(waiting::longest);
-    ServerChoice choice =
+    this.choice =
         new ServerChoice(
             new Candidates(servers), placement, settings, nanoTicker, metrics, waiting);
     ProcessStarts starts =
@@ -141,7 +145,7 @@ public final class InterpreterCluster implements AutoCloseable {
             changes,
             settings,
             nanoTicker);
-    this.sharedStarts = new SingleFlight(finder);
+    this.sharedStarts = new SingleFlight(finder, starts);
     this.losses = new LossDiagnosis(metadata, verifier, lost, changes, callMillis, nanoTicker);
     this.use =
         new ProcessUse(
@@ -177,7 +181,7 @@ public final class InterpreterCluster implements AutoCloseable {
     removals = metadata.watch(removedNotes);
     servers.reportProcesses(managed::alive);
     servers.reportRuns(runs::counts);
-    checks.start();
+    checks.start(warm());
   }
 
   /** Handles the calls of other servers. */
@@ -215,6 +219,27 @@ public final class InterpreterCluster implements AutoCloseable {
     return runs;
   }
 
+  /** Processes that were started ahead of need, and that nobody has used. */
+  public WarmProcesses warm() {
+    return runs.warm();
+  }
+
+  /** The warm-ups on all machines. */
+  public WarmUps warmUps() {
+    return new WarmUps(metadata, servers);
+  }
+
+  /** The servers that could start the process now, the best first. Blocks, but does not wait. */
+  public List<String> serversWithRoom(GroupRequest request) {
+    if (isOverBudget(request)) {
+      return List.of();
+    }
+    Candidates candidates = new Candidates(servers);
+    return placement
+        .decide(candidates.request(request), candidates.present(request, Set.of()))
+        .servers();
+  }
+
   /** Stops and moves processes at the request of an administrator. */
   public ProcessControl control() {
     return control;
@@ -235,6 +260,20 @@ public final class InterpreterCluster implements AutoCloseable {
   public RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
     imports.await(request.interpreterGroupId());
     return sharedStarts.find(request, listener);
+  }
+
+  /**
+   * Starts a {@linkplain WarmProcesses warm process} on that server. Blocks until it runs.
+   *
+   * @param keepMillis time until it is expected to be used
+   * @return empty if the group has a process, or properties from a {@code %conf} paragraph
+   */
+  public Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
+      throws IOException {
+    imports.await(request.interpreterGroupId());
+    Optional<RunningProcess> process = sharedStarts.startWarm(request, server, keepMillis);
+    process.ifPresent(started -> warm().countStart());
+    return process;
   }
 
   /**
@@ -295,6 +334,21 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Stops all processes of the setting in the cluster. */
   public void stopSetting(String settingId) throws IOException {
     use.stopSetting(settingId);
+  }
+
+  /** The processes that this server manages. */
+  public OwnProcesses own() {
+    return new OwnProcesses(managed, manager);
+  }
+
+  /** True if the user may not have this process in addition. Blocks if there is a budget. */
+  public boolean isOverBudget(GroupRequest request) {
+    return choice.isOverBudget(request);
+  }
+
+  /** Sets what stops other processes when no server has room for a start. */
+  public void makeRoomWith(Room room) {
+    choice.use(room);
   }
 
   /** Sets the source of the processes whose variables the runs of whole notes may still need. */

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -15,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -108,6 +111,21 @@ final class ProcessManager {
     }
   }
 
+  /**
+   * Ends a process whose stop has begun, and that no server uses any more. Cancels no runs: those
+   * of its group are waiting for the next process.
+   */
+  void endForgotten(ManagedProcess process, String why, List<Command> with) {
+    Function<Entry, List<Command>> announcement =
+        entry -> {
+          List<Command> all =
+              new ArrayList<>(ProcessCommands.stopping(entry, servers.requireSession()));
+          all.addAll(all.size() - 1, with);
+          return all;
+        };
+    end(process, why, announcement, ref -> {});
+  }
+
   /** Commits the address of the web page that the process serves, for all servers that use it. */
   void webUrl(ManagedProcess process, String url) throws StaleException {
     process.change(
@@ -130,6 +148,14 @@ final class ProcessManager {
 
   private void end(
       ManagedProcess process, String why, Function<Entry, List<Command>> announcement) {
+    end(process, why, announcement, terminations::ofRuns);
+  }
+
+  private void end(
+      ManagedProcess process,
+      String why,
+      Function<Entry, List<Command>> announcement,
+      Consumer<ProcessRef> cancelRuns) {
     LOGGER.info(
         "Stopping interpreter process group={} epoch={}: {}",
         process.interpreterGroupId(),
@@ -151,7 +177,7 @@ final class ProcessManager {
     } else if (!replaced) {
       // Only the entry keeps the next process from starting. Without it, this one must end at once.
       ProcessRef ref = new ProcessRef(process.interpreterGroupId(), process.epoch());
-      close(process, () -> terminations.ofRuns(ref));
+      close(process, () -> cancelRuns.accept(ref));
     }
     process.process().stop();
     ended(process);
@@ -215,6 +241,25 @@ final class ProcessManager {
     for (ManagedProcess process : managed.all()) {
       if (process.process().pid() == 0 && !process.process().alive()) {
         exited(process);
+      }
+    }
+  }
+
+  /**
+   * Stops the processes whose stop another server has announced for this manager, see {@link
+   * WarmProcesses#endIfUnused}. Does not block.
+   */
+  void stopAnnounced() {
+    for (ManagedProcess process : managed.all()) {
+      Entry mine = process.entry();
+      String session = mine.getValue().getProcess().getManagerSession();
+      Function<Entry, Boolean> announced =
+          now ->
+              now.getEpoch() == mine.getEpoch()
+                  && now.getValue().getProcess().getState() == ProcessState.STOPPING
+                  && now.getValue().getProcess().getManagerSession().equals(session);
+      if (!process.stopping() && metadata.local().read(mine.getKey(), announced).orElse(false)) {
+        executor.execute(() -> stop(process, "it is warm and unused"));
       }
     }
   }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -12,6 +13,7 @@ import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
@@ -22,11 +24,13 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
@@ -42,6 +46,10 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
+import org.apache.zeppelin.clustering.zeppelin.warm.WarmNotes;
+import org.apache.zeppelin.clustering.zeppelin.warm.WarmUp;
+import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
@@ -64,6 +72,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final MemberTree tree;
   private final TreeChanges treeChanges;
   private final Browsers browsers;
+  private final IdleNotices idleNotices;
   private final MessageRouter messages;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
@@ -74,6 +83,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final BackupSaves backupSaves;
   private final MemberAccess access;
   private final ScheduledNotes cron;
+  private final Warming warming;
   private final JobPages jobs;
   private final SearchPages search;
   private final RunCounts runCounts;
@@ -192,6 +202,31 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.backupSaves =
         new BackupSaves(
             services.metadata(), peers, delayedSaves, settings.notes(), services.release());
+    this.warming =
+        new Warming(
+            services,
+            interpreters.cluster(),
+            new Forecast(
+                notebook.getInterpreterSettingManager(),
+                settings.zeppelin(),
+                interpreters.next(),
+                interpreters.settings()::version),
+            new WarmUp(
+                interpreters.cluster(),
+                new ProcessLinks(notebook.getInterpreterSettingManager(), services.connector()),
+                zeppelin,
+                gateways.access().credentials(),
+                settings.warm().timeoutMillis()),
+            new WarmNotes(
+                zeppelin,
+                settings.zeppelin(),
+                known,
+                storage,
+                openNotes.owners(),
+                this::notebookServer),
+            noteRuns,
+            logins::roles);
+    this.idleNotices = new IdleNotices(interpreters.idle().records(), subscriptions);
     this.messages =
         new MessageRouter(
             settings.zeppelin(),
@@ -202,7 +237,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             subscriptions,
             saves,
             gateways.audit().messages(),
-            interpreters.live()::opened);
+            socket -> {
+              interpreters.live().opened(socket);
+              warming.opened(socket);
+              idleNotices.opened(socket);
+            });
     this.access =
         new MemberAccess(
             services,
@@ -285,6 +324,14 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     noteRuns.coordinator().start();
     search.start();
     draining.start();
+    warming.start();
+    idleNotices.start();
+    interpreters
+        .idle()
+        .start(
+            noteRuns.coordinator()::usedProcesses,
+            () -> runs().running().stream().map(Run::noteId).collect(Collectors.toSet()));
+    services.service().serve(interpreters.idle());
     services
         .service()
         .serve(interpreters.cluster().rpc(), openNotes.rpc(), cron.rpc(), jobs, search);
@@ -338,6 +385,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   void close() {
+    warming.close();
     draining.close();
     openNotes.leave();
     // For the notes that were not released in time.
@@ -452,6 +500,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   ScheduledNotes cron() {
     return cron;
+  }
+
+  Warming warming() {
+    return warming;
   }
 
   RunCounts runCounts() {

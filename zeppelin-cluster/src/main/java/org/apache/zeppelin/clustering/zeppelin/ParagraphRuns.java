@@ -13,8 +13,11 @@ import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.IdleRecords;
+import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
@@ -99,6 +102,20 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public Runnable submits(Paragraph submitted, String interpreterGroupId) {
+    if (interpreterGroupId == null) {
+      member.get().interpreters().replacement().before(submitted);
+    }
+    String group = ZeppelinIdle.groupOf(submitted, interpreterGroupId);
+    if (group == null) {
+      return () -> {};
+    }
+    RunGate gate = member.get().interpreters().idle().gate();
+    gate.enter(group);
+    return () -> gate.leave(group);
+  }
+
+  @Override
   public void begins(Paragraph running) {
     paragraph.begin(running);
   }
@@ -126,6 +143,7 @@ final class ParagraphRuns implements ClusterRuns {
       throws InterpreterException {
     requireOwner();
     member.get().cron().begins(context);
+    member.get().warming().runs(paragraph.running(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
       member.get().noteRuns().sends(paragraph.running(), paragraph.process().orElse(null));
@@ -253,9 +271,24 @@ final class ParagraphRuns implements ClusterRuns {
       member.get().interpreters().provider().ran();
     }
     try {
+      if (reached && result != null) {
+        addReasonOfNewProcess(result);
+      }
       return member.get().recovery().answered(interpreter, result, failure);
     } finally {
       paragraph.answered();
+    }
+  }
+
+  /** As the last message, so that the code and the other messages stay as programs expect them. */
+  private void addReasonOfNewProcess(InterpreterResult result) {
+    Optional<Note> note = paragraph.note();
+    if (note.isPresent() && result.code() != InterpreterResult.Code.KEEP_PREVIOUS_RESULT) {
+      IdleRecords records = member.get().interpreters().idle().records();
+      paragraph
+          .process()
+          .flatMap(process -> records.takeReason(process.ref(), note.get().getId()))
+          .ifPresent(reason -> result.add(InterpreterResult.Type.TEXT, reason));
     }
   }
 
