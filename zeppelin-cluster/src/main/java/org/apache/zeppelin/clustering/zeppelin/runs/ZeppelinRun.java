@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
@@ -240,7 +242,13 @@ final class ZeppelinRun implements LocalRun {
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;
     }
-    Optional<String> refusal = refusal(paragraphId);
+    Optional<String> refusal;
+    do {
+      if (!awaitLease(control)) {
+        return Step.DONE;
+      }
+      refusal = refusal(paragraphId);
+    } while (refusal.isPresent() && !runs.owns(note.getId()));
     if (refusal.isPresent()) {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
@@ -271,6 +279,22 @@ final class ZeppelinRun implements LocalRun {
         paragraph.settings.setParams(former);
       }
     }
+  }
+
+  /**
+   * Without a lease, this server cannot read permissions, and denies every right. Another server
+   * may also have the run by now.
+   *
+   * @return false if the run has left this server
+   */
+  private boolean awaitLease(RunControl control) {
+    while (!runs.owns(note.getId())) {
+      if (control.left()) {
+        return false;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS));
+    }
+    return true;
   }
 
   private Optional<String> refusal(String paragraphId) {
