@@ -102,7 +102,7 @@ public class LiveOutputIT {
     check(manager, next(manager), killing(manager));
   }
 
-  /** The server closes its connections to the process that it has lost, which fails its runs. */
+  /** The server closes its connections to the lost process. On Zeppelin 0.12, its runs fail. */
   @Test
   public void formerOwnerDoesNotShowTheFailureOfItsRuns() throws Exception {
     createNotes(manager);
@@ -112,6 +112,7 @@ public class LiveOutputIT {
         cluster.start(manager, notes.get(i), paragraphs.get(i));
       }
       own.awaitFirstOutput();
+      int logged = cluster.log(manager).length();
       cluster.script("pause", String.valueOf(manager));
       try {
         Files.writeString(fault, "");
@@ -120,12 +121,16 @@ public class LiveOutputIT {
         cluster.script("resume", String.valueOf(manager));
       }
       cluster.await(
-          "the end of the runs on the former owner",
-          () -> cluster.log(manager),
-          log -> paragraphs.stream().allMatch(id -> log.contains(id + " finished by scheduler")));
+          "the loss of the process",
+          () -> cluster.log(manager).substring(logged),
+          log -> log.contains("Interpreter group removed"));
       cluster.awaitOnline(SERVERS);
       own.awaitOutputOfFault();
       Files.writeString(end, "");
+      cluster.await(
+          "the end of the runs on the former owner",
+          () -> cluster.log(manager).substring(logged),
+          log -> paragraphs.stream().allMatch(id -> log.contains(id + " finished by scheduler")));
       own.checkEnd(manager);
     }
   }
