@@ -22,6 +22,7 @@ public final class Browser implements AutoCloseable {
 
   private final RealCluster cluster;
   private final List<JsonObject> heard = new CopyOnWriteArrayList<>();
+  private final List<Long> arrivals = new CopyOnWriteArrayList<>();
   private final JsonObject ticket;
   private final WebSocket socket;
 
@@ -50,7 +51,7 @@ public final class Browser implements AutoCloseable {
           HttpClient.newHttpClient()
               .newWebSocketBuilder()
               .header("Origin", url)
-              .buildAsync(URI.create(url.replace("http", "ws") + "/ws"), new Ear(heard))
+              .buildAsync(URI.create(url.replace("http", "ws") + "/ws"), new Ear(heard, arrivals))
               .join();
     } catch (CompletionException e) {
       throw new IOException("Cannot open a websocket to " + url, e.getCause());
@@ -123,6 +124,11 @@ public final class Browser implements AutoCloseable {
     return List.copyOf(heard);
   }
 
+  /** Returns the {@link System#nanoTime} at which the message with this index was received. */
+  long arrivalNanos(int index) {
+    return arrivals.get(index);
+  }
+
   /** Returns the data of all messages with this operation so far, in order. */
   List<JsonObject> heard(String op) {
     return heard.stream()
@@ -183,16 +189,19 @@ public final class Browser implements AutoCloseable {
   /** Joins the parts of each message. */
   private static final class Ear implements WebSocket.Listener {
     private final List<JsonObject> heard;
+    private final List<Long> arrivals;
     private final StringBuilder message = new StringBuilder();
 
-    private Ear(List<JsonObject> heard) {
+    private Ear(List<JsonObject> heard, List<Long> arrivals) {
       this.heard = heard;
+      this.arrivals = arrivals;
     }
 
     @Override
     public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
       message.append(part);
       if (last) {
+        arrivals.add(System.nanoTime());
         heard.add(GSON.fromJson(message.toString(), JsonObject.class));
         message.setLength(0);
       }

@@ -6,14 +6,10 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -150,19 +146,8 @@ public class ContinuedRunsIT {
       return paragraph(server, number).get("results").toString();
     }
 
-    /** Lets the note fire once. A time that has passed during the request may never fire. */
     void schedule() throws Exception {
-      for (int seconds = 3; logged("Run started").isEmpty(); seconds *= 2) {
-        ZonedDateTime due =
-            ZonedDateTime.now(ZoneId.systemDefault()).plusSeconds(seconds).withNano(0);
-        String cron = due.getSecond() + " " + due.getMinute() + " " + due.getHour() + " * * ?";
-        ann.post(owner, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
-        if (Instant.now().isBefore(due.toInstant())) {
-          return;
-        }
-        // The owner runs no firing of a schedule that was changed.
-        ann.delete(owner, "/notebook/cron/" + id);
-      }
+      RunStarts.schedule(ann, owner, id, () -> !logged("Run started").isEmpty());
     }
 
     /** The lines of all servers about this event, each as the server and the rest of the line. */
@@ -232,10 +217,7 @@ public class ContinuedRunsIT {
                   "paragraph",
                   text.replace("own}", "typed}")));
         }
-        JsonObject data = new JsonObject();
-        data.addProperty("noteId", page.id);
-        data.addProperty("paragraphs", new Gson().toJson(sent));
-        browser.say("RUN_ALL_PARAGRAPHS", data);
+        RunStarts.runAll(browser, page.id, sent);
         page.awaitParagraph("2");
       }
       for (Counted note : all) {
