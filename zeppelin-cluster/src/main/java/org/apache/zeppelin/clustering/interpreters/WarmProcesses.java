@@ -165,6 +165,7 @@ public final class WarmProcesses {
   }
 
   /** Deletes the void marks of this server, and those of lost servers. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that fails.
   void deleteVoid() {
     MetadataView view = metadata.local();
     for (Entry mark : view.list(PREFIX)) {
@@ -176,7 +177,6 @@ public final class WarmProcesses {
               .map(s -> s.getOwner().equals(metadata.serverId()))
               .orElse(true);
       if (!valid && mine) {
-        // If this commit fails, the next call repeats it.
         metadata.commit(List.of(EntryCommands.remove(mark.getKey(), mark.getVersion())));
       }
     }

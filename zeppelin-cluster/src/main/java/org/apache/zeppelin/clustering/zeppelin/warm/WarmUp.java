@@ -100,6 +100,7 @@ public final class WarmUp {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The cancellation is repeated.
   private RemoteInterpreterResult run(
       Wish wish, WarmUpStep step, RunningProcess process, BooleanSupplier unused, long deadline)
       throws IOException, InterruptedException {

@@ -3,11 +3,13 @@ package org.apache.zeppelin.clustering.zeppelin.warm;
 
 import java.io.IOException;
 import java.text.ParseException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -191,18 +193,22 @@ public final class Warming implements MetadataListener, AutoCloseable {
 
   @Override
   public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Keys.TICKET_PREFIX)
-        && !logins(before).containsAll(logins(after))
-        && metadata.status().leading()) {
-      String name = key.substring(Keys.TICKET_PREFIX.length());
-      later(0, () -> lastUsed(name, setting -> true, WISH_MILLIS, 0));
+    if (key.startsWith(Keys.LOGIN_PREFIX) && metadata.status().leading()) {
+      if (userOf(before).isEmpty()) {
+        userOf(after)
+            .ifPresent(name -> later(0, () -> lastUsed(name, any -> true, WISH_MILLIS, 0)));
+      }
     } else if (key.startsWith(Keys.SETTING_PREFIX)) {
       later(0, () -> replace(key.substring(Keys.SETTING_PREFIX.length()), index));
     }
   }
 
-  private static List<String> logins(Optional<Entry> ticket) {
-    return ticket.map(entry -> entry.getValue().getTicket().getDigests()).orElse(List.of());
+  /** Zeppelin's name of the user; empty while the login has only begun. */
+  private Optional<String> userOf(Optional<Entry> login) {
+    boolean lowerCase = services.settings().zeppelin().isUsernameForceLowerCase();
+    return login
+        .flatMap(entry -> entry.getValue().getLogin().getPrincipals().stream().findFirst())
+        .map(user -> lowerCase ? user.getName().toLowerCase(Locale.getDefault()) : user.getName());
   }
 
   private void lastUsed(String name, Predicate<String> setting, long millis, long keepMillis) {
@@ -250,8 +256,8 @@ public final class Warming implements MetadataListener, AutoCloseable {
     try {
       CronExpression cron = new CronExpression(times);
       cron.setTimeZone(services.servers().scheduleZone().present());
-      Date next = cron.getNextValidTimeAfter(new Date(since));
-      return next != null && next.getTime() <= scannedMillis;
+      Date next = cron.getNextValidTimeAfter(Date.from(Instant.ofEpochMilli(since)));
+      return next != null && next.toInstant().toEpochMilli() <= scannedMillis;
     } catch (ParseException e) {
       invalidTimes.add(times);
       LOGGER.warn(
@@ -352,6 +358,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     void run() throws IOException;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failure.
   private void later(long millis, Task task) {
     if (!settings.on()) {
       return;
