@@ -281,8 +281,8 @@
   <property>
     <name>zeppelin.cluster.warm</name>
     <value>true</value>
-    <description>Whether this server starts interpreters before they are needed. An interpreter
-      setting can have a property with the same name.</description>
+    <description>Whether interpreters are started before they are needed. Must be true on all
+      servers for that. An interpreter setting can have a property with the same name.</description>
   </property>
   <property>
     <name>zeppelin.cluster.warm.memory.fraction</name>

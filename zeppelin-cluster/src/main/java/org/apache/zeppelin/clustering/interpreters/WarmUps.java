@@ -41,16 +41,16 @@ public final class WarmUps {
   }
 
   /**
-   * True if the server accepts warm processes. One of an earlier release does not: it would drop
-   * their marks, so that no budget counts them.
+   * True if all servers accept warm processes. One of an earlier release does not: it would drop
+   * their marks, and refuse {@code %conf} paragraphs because of them.
    */
-  public static boolean areOffered(MetadataView view, String server) {
-    return view.get(OFFER + server).isPresent();
+  public static boolean areOffered(MetadataView view) {
+    return view.sessions().stream().allMatch(s -> view.get(OFFER + s.getOwner()).isPresent());
   }
 
   /** Makes this server accept warm processes, until its session ends. */
   public void offer() {
-    if (!areOffered(metadata.local(), servers.id())) {
+    if (metadata.local().get(OFFER + servers.id()).isEmpty()) {
       servers.session().ifPresent(session -> set(OFFER + servers.id(), 0, ""));
     }
   }

@@ -24,7 +24,7 @@ public final class WarmRules {
 
   /** Interpreter groups that connect to nothing when they are opened. */
   private static final Set<String> LOCAL_GROUPS =
-      Set.of("angular", "groovy", "java", "md", "python", "r", "sh", "spark");
+      Set.of("angular", "groovy", "md", "python", "r", "sh", "spark");
 
   private static final Set<String> LOCAL_LAUNCHERS =
       Set.of("StandardInterpreterLauncher", "SparkInterpreterLauncher");
@@ -32,9 +32,16 @@ public final class WarmRules {
   /** Zeppelin replaces these by values of the first paragraph. */
   private static final Pattern OF_PARAGRAPH = Pattern.compile("#\\{(?!user})\\w+}");
 
-  private static final Pattern USES_NOTE = Pattern.compile("\\bz\\.");
   private static final String SCALA = "org.apache.zeppelin.spark.SparkInterpreter";
   private static final String SQL = "org.apache.zeppelin.spark.SparkSqlInterpreter";
+
+  /** Besides the default interpreter. Others act on any text: {@code %sh.terminal} opens a port. */
+  private static final Set<String> HARMLESS =
+      Set.of(
+          SQL,
+          "org.apache.zeppelin.spark.PySparkInterpreter",
+          "org.apache.zeppelin.spark.IPySparkInterpreter",
+          "org.apache.zeppelin.python.IPythonInterpreter");
 
   /**
    * Scala's shell defines a variable resN if code ends with an expression, or is empty. It keeps
@@ -75,18 +82,12 @@ public final class WarmRules {
     if (properties.containsKey(WARM)) {
       return Boolean.parseBoolean(properties.get(WARM));
     }
-    boolean ofUser =
-        precodes().findAny().isPresent()
-            || properties.values().stream().anyMatch(value -> value.contains("#{user}"));
     return LOCAL_GROUPS.contains(group)
         && LOCAL_LAUNCHERS.contains(launcher)
         && (!group.equals("spark") || isLocalSpark(environment))
-        && (ownSession || !ofUser)
-        && precodes().noneMatch(USES_NOTE.asPredicate());
-  }
-
-  private Stream<String> precodes() {
-    return properties.keySet().stream().filter(k -> k.endsWith(".precode")).map(properties::get);
+        && (ownSession || properties.values().stream().noneMatch(v -> v.contains("#{user}")))
+        // Precode can do anything, and it matters when it runs.
+        && properties.keySet().stream().noneMatch(name -> name.endsWith(".precode"));
   }
 
   private boolean isLocalSpark(Map<String, String> environment) {
@@ -109,14 +110,12 @@ public final class WarmRules {
    */
   public List<WarmUpStep> steps(List<String> all, Collection<String> wanted) {
     Set<String> classes = new LinkedHashSet<>(all.subList(0, 1));
-    wanted.stream().filter(all::contains).forEach(classes::add);
-    if (all.contains(SQL) && !hasPrecode(SQL)) {
-      classes.add(SQL);
-    }
+    Stream.concat(wanted.stream(), Stream.of(SQL))
+        .filter(name -> all.contains(name) && HARMLESS.contains(name) && !hasPrecode(name))
+        .forEach(classes::add);
     List<WarmUpStep> steps = new ArrayList<>();
     for (String name : classes) {
-      boolean needed = steps.isEmpty() || hasPrecode(name);
-      steps.add(new WarmUpStep(name, name.equals(SCALA) ? SCALA_END : "", true, needed));
+      steps.add(new WarmUpStep(name, name.equals(SCALA) ? SCALA_END : "", true, steps.isEmpty()));
     }
     for (String name : classes) {
       boolean own = name.equals(all.get(0)) && properties.containsKey(CODE);

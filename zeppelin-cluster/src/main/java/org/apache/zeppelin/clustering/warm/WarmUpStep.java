@@ -29,7 +29,7 @@ public final class WarmUpStep {
     return opens;
   }
 
-  /** True if the process must end when this fails, so that the first user gets the error. */
+  /** True for the opening of the default interpreter. If that fails, the process must end. */
   public boolean needed() {
     return needed;
   }

@@ -48,9 +48,7 @@ public class WarmRulesTest {
 
   @Test
   public void whatDependsOnTheFirstUserOrNoteIsNotWarmedForAnother() {
-    assertTrue(spark(PRECODE, "val a = 1", true));
-    assertFalse(spark(PRECODE, "val a = 1", false));
-    assertFalse(spark(PRECODE, "z.angularBind(\"a\", 1)", true));
+    assertFalse(spark(PRECODE, "val a = 1", true));
     assertTrue(spark("spark.app.name", "#{user}", true));
     assertFalse(spark("spark.app.name", "#{user}", false));
     WarmRules ofNote = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{noteId}"));
@@ -59,14 +57,16 @@ public class WarmRulesTest {
 
   private static List<String> opened(Map<String, String> properties) {
     return new WarmRules("spark", properties)
-        .steps(List.of(SCALA, SQL, PYTHON), List.of(PYTHON, "removed")).stream()
+            .steps(List.of(SCALA, SQL, PYTHON, "Terminal"), List.of(PYTHON, "Terminal", "removed"))
+            .stream()
             .filter(WarmUpStep::opens)
             .map(WarmUpStep::className)
             .collect(Collectors.toList());
   }
 
   @Test
-  public void noPrecodeIsSkippedAndNoneRunsThatTheNoteDoesNotNeed() {
+  public void besidesTheDefaultOnlyHarmlessInterpretersWithoutPrecodeAreOpened() {
+    assertEquals(List.of(SCALA, SQL), opened(Map.of("zeppelin.PySparkInterpreter.precode", "a")));
     assertEquals(List.of(SCALA, PYTHON, SQL), opened(Map.of()));
     assertEquals(
         List.of(SCALA, PYTHON), opened(Map.of("zeppelin.SparkSqlInterpreter.precode", "a")));

@@ -86,22 +86,22 @@ public final class WarmUp {
       if (!unused.getAsBoolean()) {
         return;
       }
-      RemoteInterpreterResult result = run(wish, step, process, unused, deadline);
-      if (!InterpreterResult.Code.SUCCESS.name().equals(result.getCode())) {
+      if (!run(wish, step, process, unused, deadline)) {
         // The output can contain what only the user may see. The process logs it.
         String failure = (step.opens() ? "The opening of " : "The code for ") + step.className();
         if (step.needed()) {
           throw new IOException(failure + " has failed");
         }
-        LOGGER.info("{} has failed or was cancelled in a warm-up group={}", failure, wish.group());
+        LOGGER.info("{} has failed or was stopped in a warm-up group={}", failure, wish.group());
       } else if (step.opens()) {
         LOGGER.info("Interpreter opened group={} class={}", wish.group(), step.className());
       }
     }
   }
 
+  /** Returns true if the step has succeeded. */
   @SuppressWarnings("FutureReturnValueIgnored") // The cancellation is repeated.
-  private RemoteInterpreterResult run(
+  private boolean run(
       Wish wish, WarmUpStep step, RunningProcess process, BooleanSupplier unused, long deadline)
       throws IOException, InterruptedException {
     String session = wish.sessionId();
@@ -113,7 +113,12 @@ public final class WarmUp {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException("It took longer than " + timeoutMillis + " ms");
       }
-      if (!step.opens() && !unused.getAsBoolean() && !await(result, CANCEL_MILLIS)) {
+      boolean stops = !unused.getAsBoolean() && !step.needed();
+      if (stops && step.opens()) {
+        // This interpreter has no precode, and the user may need another one.
+        return false;
+      }
+      if (stops && !await(result, CANCEL_MILLIS)) {
         cancelled = true;
         call(
             process,
@@ -126,7 +131,7 @@ public final class WarmUp {
     if (cancelled) {
       TimeUnit.MILLISECONDS.sleep(CANCEL_MILLIS);
     }
-    return result.join();
+    return InterpreterResult.Code.SUCCESS.name().equals(result.join().getCode());
   }
 
   /** On another thread, because calls to a process have no timeout. */

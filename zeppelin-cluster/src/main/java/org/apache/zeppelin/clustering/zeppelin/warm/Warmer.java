@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
@@ -96,7 +97,7 @@ final class Warmer {
   private boolean next() throws IOException, InterruptedException {
     List<Wish> due = wishes.due(System.nanoTime());
     due.removeIf(this::mustNotStart);
-    if (due.isEmpty()) {
+    if (due.isEmpty() || !WarmUps.areOffered(metadata.local())) {
       return false;
     }
     List<ServerLoad> loads = servers.loads().getServers();
@@ -113,7 +114,6 @@ final class Warmer {
         Optional<String> server =
             cluster.serversWithRoom(wish.request()).stream()
                 .filter(id -> admitted.contains(hosts.get(id)))
-                .filter(id -> WarmUps.areOffered(view.metadata(), id))
                 .findFirst();
         if (server.isPresent()) {
           return fulfil(wish, server.get(), hosts.get(server.get()));
@@ -200,20 +200,38 @@ final class Warmer {
       return;
     }
     RunningProcess process = started.get();
+    AtomicBoolean stopped = new AtomicBoolean();
     try {
       // The start returns before this server has applied its last commit.
       Blocking.await(metadata.get(ProcessCommands.key(wish.group())));
-      warmUp.run(wish, process, () -> isUnused(process));
+      warmUp.run(
+          wish,
+          process,
+          () -> {
+            stopped.compareAndSet(false, isStopping(process));
+            return isUnused(process);
+          });
+      wishes.succeeded(wish);
     } catch (IOException | RuntimeException e) {
-      cluster.warm().endIfUnused(process.ref(), "its warm-up has failed");
-      throw e;
+      // A stop on request says nothing about the setting.
+      if (!stopped.get() && !isStopping(process)) {
+        cluster.warm().endIfUnused(process.ref(), "its warm-up has failed");
+        throw e;
+      }
     }
-    wishes.succeeded(wish);
     LOGGER.info(
         "{} group={} millis={}",
         isUnused(process) ? "Process is warm" : "Warm-up stopped",
         wish.group(),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+  }
+
+  private boolean isStopping(RunningProcess process) {
+    return metadata
+        .local()
+        .get(ProcessCommands.key(process.interpreterGroupId()))
+        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.STOPPING)
+        .isPresent();
   }
 
   private boolean isUnused(RunningProcess process) {

@@ -208,6 +208,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     boolean lowerCase = services.settings().zeppelin().isUsernameForceLowerCase();
     return login
         .flatMap(entry -> entry.getValue().getLogin().getPrincipals().stream().findFirst())
+        .filter(user -> !user.getName().equals(AuthenticationInfo.ANONYMOUS.getUser()))
         .map(user -> lowerCase ? user.getName().toLowerCase(Locale.getDefault()) : user.getName());
   }
 
@@ -275,8 +276,10 @@ public final class Warming implements MetadataListener, AutoCloseable {
       AuthenticationInfo nobody = user(AuthenticationInfo.ANONYMOUS.getUser());
       wish(new Forecast.Use(id, List.of(), nobody, "", ""), SET_TIME_MILLIS, SET_TIME_MILLIS);
     }
-    for (String name : LastUsed.users(metadata.local())) {
-      lastUsed(name, id::equals, SET_TIME_MILLIS, SET_TIME_MILLIS);
+    if (Forecast.isPerUser(setting) || Forecast.isPerNote(setting)) {
+      for (String name : LastUsed.users(metadata.local())) {
+        lastUsed(name, id::equals, SET_TIME_MILLIS, SET_TIME_MILLIS);
+      }
     }
   }
 
