@@ -11,14 +11,25 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
 
   metadata       reads and writes of the metadata on three servers without Zeppelin; compared with
                  the disk and the loopback network of the machine
-  start          time until the first result of a paragraph, and of later ones, if the interpreter
-                 process is on another server; compared with one plain Zeppelin
+  start          time until a browser has a result, on three new servers; compared with one new plain
+                 Zeppelin. The browser is not on the owner of the note. The rows, in this order:
+                   cold       open a note and run Spark at once, without a process or class archive
+                   md         open a note, read it for 5 s, run %md; memory of the warm process
+                   short      a short paragraph in a running process
+                   all        "Run all" of 40 short paragraphs
+                   elsewhere  browser on the owner, process on another server: short paragraphs, and
+                              the first one after a restart of the interpreter
+                   spark      as md, with Spark; reads until the process is warm, at most a minute
+                 cold and spark need SPARK_HOME, and --zeppelin with a release that has %spark
   notes          runs and edits through a server that does not own the note, also with 200 browsers
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
                  typing in that note
   import         three new servers import the notes of one of them, three notes
                  with 30 MB each: duration, and edits meanwhile, compared with edits after it
+  schedules      three servers run notes that are all scheduled for the same second: time until the
+                 last run has ended. Fails unless each note has run once, has its result and is
+                 recorded as succeeded, and no process is left. The JVMs compile little
   scale          53 simulated servers with 10,000 processes and 20,000 notes, without Zeppelin: load
                  of the leader, placement, events, snapshots, restart
   server         start time, memory and threads of an idle Zeppelin server with the module, with and
@@ -33,11 +44,21 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  compared with those after a sixth of the time
   cost           processor time of the servers for each note of ten users, with little compilation:
                  one plain Zeppelin, compared with three servers with and without sticky sessions
+  busy           notes that twelve users complete without pauses, with a random server for each
+                 page; compared with one plain Zeppelin
+  run            a run of 1,000 short paragraphs; compared with the paragraphs that one plain
+                 Zeppelin finishes in the same time
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
 
   --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
-                 pauses (default: 60); for import, the number of notes (default: 20000)
+                 pauses (default: 60); for import, the number of notes (default: 20000); the same
+                 for schedules (default: 1000); for run, the number of paragraphs
+  --processes PERCENT  with schedules: share of the notes that start an interpreter process
+                 (default: 100); the others have a %conf paragraph
+  --seconds N    with busy: how long the users work (default: 240)
+  --module JAR   with run: also compare with three servers that have this build of the module
+  --rows A,B     with start: measure only these rows
   --tls          with metadata: compare a cluster with TLS and one without
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -57,8 +78,11 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 rounds=''
 form=text
+module=''
+rows=''
 tls=false
 shared=false
+processes=''
 zeppelin=''
 dir=$root/target/bench
 (($#)) || {
@@ -76,18 +100,22 @@ case $what in
   failover) rounds=10 ;;
   cost) rounds=1 ;;
   team) rounds=60 ;;
+  busy) rounds=240 ;;
+  run) rounds=1000 ;;
   import) rounds=20000 ;;
+  schedules) rounds=1000 ;;
   *) fail "unknown benchmark '$what': see --help" ;;
 esac
 shift
 while (($#)); do
   case $1 in
-    --rounds | --dir)
+    --rounds | --seconds | --dir)
+      [[ $1 != --seconds || $what == busy ]] || fail "--seconds can be used only with busy"
       (($# > 1)) || fail "$1 needs a value"
       if [[ $1 == --dir ]]; then
         dir=$2
       else
-        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "--rounds $2: it must be a number from 1 to 99999"
+        [[ $2 =~ ^[1-9][0-9]{0,4}$ ]] || fail "$1 $2: it must be a number from 1 to 99999"
         rounds=$2
       fi
       shift
@@ -98,6 +126,26 @@ while (($#)); do
       zeppelin=$(cd -- "$2" && pwd)
       shift
       ;;
+    --processes)
+      [[ $what == schedules ]] || fail "--processes can be used only with schedules"
+      [[ ${2:-} =~ ^(100|[1-9]?[0-9])$ ]] || fail "--processes needs a percentage from 0 to 100"
+      processes=$2
+      shift
+      ;;
+    --module)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ $what == run ]] || fail "--module can be used only with run"
+      [[ -f $2 ]] || fail "--module $2: there is no such file"
+      module=$(cd -- "$(dirname -- "$2")" && pwd)/$(basename -- "$2")
+      shift
+      ;;
+    --rows)
+      (($# > 1)) || fail "$1 needs a value"
+      [[ $2, =~ ^((cold|md|short|all|elsewhere|spark),)+$ ]] ||
+        fail "--rows $2: the rows are cold, md, short, all, elsewhere and spark"
+      rows=$2
+      shift
+      ;;
     --tls) tls=true ;;
     --shared-storage) shared=true ;;
     --json) form=json ;;
@@ -105,6 +153,7 @@ while (($#)); do
   esac
   shift
 done
+[[ -z $rows || $what == start ]] || fail "--rows can be used only with start"
 $tls && [[ $what != metadata ]] && fail "--tls can be used only with metadata"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $dir == /* ]] || dir=$PWD/$dir
@@ -125,6 +174,9 @@ if $tls; then
   option=("$dir/certificates")
 fi
 ! $shared || option=(--shared-storage)
+[[ -z $processes ]] || option=("$processes")
+[[ -z $module ]] || option=("$module")
+[[ -z $rows ]] || option=("$rows")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \

@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
+import org.apache.zeppelin.clustering.real.BusyBench;
 import org.apache.zeppelin.clustering.real.CostBench;
 import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
+import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
+import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
@@ -23,8 +26,9 @@ public final class Main {
 
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
-   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, or
-   *     {@code --shared-storage} for {@code notes}
+   *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
+   *     rows for {@code start}, {@code --shared-storage} for {@code notes}, or a percentage for
+   *     {@code schedules}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -43,7 +47,7 @@ public final class Main {
         new FailoverBench(dir, rounds, report).run();
         break;
       case "start":
-        new StartBench(dir, rounds, report).run();
+        new StartBench(dir, rounds, report, option).run();
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();
@@ -51,11 +55,20 @@ public final class Main {
       case "import":
         new ImportBench(dir, rounds, report).run();
         break;
+      case "schedules":
+        new SchedulesBench(dir, rounds, Integer.parseInt(option.orElse("100")), report).run();
+        break;
       case "team":
         new TeamBench(dir, rounds, report).run();
         break;
       case "cost":
         new CostBench(dir, rounds, report).run();
+        break;
+      case "busy":
+        new BusyBench(dir, rounds, report).run();
+        break;
+      case "run":
+        new LongRunBench(dir, rounds, report).run(option);
         break;
       case "calls":
         new TunnelBench(dir, rounds, report).run();

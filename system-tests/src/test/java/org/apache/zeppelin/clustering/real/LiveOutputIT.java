@@ -19,8 +19,8 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests what a page shows of running paragraphs while a server is killed or drained. The paragraphs
- * end only after the page has shown what they printed during the fault.
+ * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The
+ * paragraphs end only after the page has shown what they printed during the fault.
  */
 public class LiveOutputIT {
 
@@ -102,6 +102,34 @@ public class LiveOutputIT {
     check(manager, next(manager), killing(manager));
   }
 
+  /** The server closes its connections to the process that it has lost, which fails its runs. */
+  @Test
+  public void formerOwnerDoesNotShowTheFailureOfItsRuns() throws Exception {
+    createNotes(manager);
+    try (Pages own = new Pages(manager);
+        Pages other = new Pages(next(manager))) {
+      for (int i = 0; i < notes.size(); i++) {
+        cluster.start(manager, notes.get(i), paragraphs.get(i));
+      }
+      own.awaitFirstOutput();
+      cluster.script("pause", String.valueOf(manager));
+      try {
+        Files.writeString(fault, "");
+        other.awaitOutputOfFault();
+      } finally {
+        cluster.script("resume", String.valueOf(manager));
+      }
+      cluster.await(
+          "the end of the runs on the former owner",
+          () -> cluster.log(manager),
+          log -> paragraphs.stream().allMatch(id -> log.contains(id + " finished by scheduler")));
+      cluster.awaitOnline(SERVERS);
+      own.awaitOutputOfFault();
+      Files.writeString(end, "");
+      own.checkEnd(manager);
+    }
+  }
+
   @Test
   public void managerIsDrained() throws Exception {
     int owner = next(manager);
@@ -109,6 +137,35 @@ public class LiveOutputIT {
       check(owner, next(owner), () -> cluster.script("drain", String.valueOf(manager)));
     } finally {
       cluster.script("undrain", String.valueOf(manager));
+    }
+  }
+
+  @Test
+  public void managerIsPaused() throws Exception {
+    int owner = next(manager);
+    checkPaused(owner, manager);
+  }
+
+  @Test
+  public void ownerIsPaused() throws Exception {
+    int owner = next(manager);
+    checkPaused(owner, owner);
+  }
+
+  /** The server resumes while the paragraphs run, and then handles the events that it has. */
+  private void checkPaused(int owner, int paused) throws Exception {
+    String server = String.valueOf(paused);
+    try {
+      check(
+          owner,
+          next(owner),
+          () -> cluster.script("pause", server),
+          () -> {
+            cluster.script("resume", server);
+            cluster.awaitOnline(SERVERS);
+          });
+    } finally {
+      cluster.script("resume", server);
     }
   }
 
@@ -130,6 +187,10 @@ public class LiveOutputIT {
   }
 
   private void check(int owner, int third, Fault failure) throws Exception {
+    check(owner, third, failure, () -> {});
+  }
+
+  private void check(int owner, int third, Fault failure, Fault itsEnd) throws Exception {
     createNotes(owner);
     try (Pages pages = new Pages(third)) {
       for (int i = 0; i < notes.size(); i++) {
@@ -141,6 +202,7 @@ public class LiveOutputIT {
       pages.awaitOutputOfFault();
       int lines = lines(pages.shown(TICKING).output());
       pages.await(TICKING, output -> lines(output) > lines + 20);
+      itsEnd.cause();
       try (Pages reconnected = new Pages(third)) {
         reconnected.awaitOutputOfFault();
         reconnected.await(TICKING, output -> lines(output) > lines + 40);

@@ -35,6 +35,7 @@ public final class Hooks {
     recovery(hooks);
     InterpreterHooks.addTo(hooks);
     NoteHooks.addTo(hooks);
+    WaitHooks.addTo(hooks);
     browsers(hooks);
     browserLocks(hooks);
     rest(hooks);
@@ -140,6 +141,11 @@ public final class Hooks {
             .in("socket.NotebookServer")
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
+    hooks.add(
+        Hook.forPurpose("show no paragraph of a note that this server has lost")
+            .in("socket.NotebookServer")
+            .method("broadcastParagraph")
+            .advice("SocketHooks$Changed"));
     hooks.add(
         Hook.forPurpose("list the connected browsers while browsers connect and disconnect")
             .in("socket.ConnectionManager")

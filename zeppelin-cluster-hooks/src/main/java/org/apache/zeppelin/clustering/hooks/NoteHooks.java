@@ -40,6 +40,11 @@ final class NoteHooks {
             .method("getBindedInterpreter", new String[0])
             .advice("NotebookHooks$Group"));
     hooks.add(
+        Hook.forPurpose("know what ran and waited in a note whose owner was lost")
+            .in("notebook.Note")
+            .method("postProcessParagraphs", new String[0])
+            .advice("NotebookHooks$Read"));
+    hooks.add(
         Hook.forPurpose("submit no paragraph to an idle process that is about to be stopped")
             .in("notebook.Paragraph")
             .method("execute", STRING, "boolean")
@@ -50,6 +55,11 @@ final class NoteHooks {
             .method("jobRun", new String[0])
             .returning("org.apache.zeppelin.interpreter.InterpreterResult")
             .advice("NotebookHooks$Run"));
+    hooks.add(
+        Hook.forPurpose("stop a run of a whole note that has no paragraph on this server yet")
+            .in("notebook.Paragraph")
+            .method("jobAbort", new String[0])
+            .advice("NotebookHooks$Abort"));
     hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (REST)")
             .in("notebook.Note")
@@ -75,6 +85,11 @@ final class NoteHooks {
             .in("scheduler.RemoteScheduler$JobRunner")
             .method("onStatusChange")
             .advice("SchedulerHooks$Report"));
+    hooks.add(
+        Hook.forPurpose("show each run as RUNNING while its own process runs it")
+            .in("scheduler.RemoteScheduler$JobStatusPoller")
+            .method("getStatus", new String[0])
+            .advice("SchedulerHooks$Polled"));
     hooks.add(
         Hook.forPurpose("read a note from the storage that this server does not know")
             .in("notebook.NoteManager")

@@ -93,6 +93,24 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin resets the status of waiting paragraphs, and the user of all paragraphs. */
+  static final class Read {
+    private Read() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter(@Advice.This Note note) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().reads(note);
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter Runnable after) {
+      if (after != null) {
+        after.run();
+      }
+    }
+  }
+
   static final class Run {
     private Run() {}
 
@@ -109,6 +127,17 @@ final class NotebookHooks {
     static boolean exit(@Advice.Return InterpreterResult result) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && cluster.runs().ends(result);
+    }
+  }
+
+  static final class Abort {
+    private Abort() {}
+
+    /** The skipped method returns false, so Zeppelin does not mark the paragraph as aborted. */
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.This Paragraph paragraph) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.runs().aborts(paragraph);
     }
   }
 

@@ -2,7 +2,11 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.scheduler.JobListener;
 
 /** Advice for {@code RemoteScheduler}: the status of runs. */
 final class SchedulerHooks {
@@ -29,26 +33,77 @@ final class SchedulerHooks {
   /**
    * Prevents an ended paragraph from staying RUNNING. Zeppelin sets RUNNING when the process
    * reports it, even if the run has ended meanwhile (0.10.0 to 0.12.1). The end of a run is set
-   * under the lock of the job, so RUNNING is set under this lock too.
+   * under the lock of the job, so RUNNING is set under this lock too. The paragraph can be PENDING
+   * for its next run by then.
    */
   static final class Report {
     private Report() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
+        @Advice.This Object runner,
         @Advice.Argument(0) Job<?> job,
         @Advice.Argument(2) Job.Status reported,
+        @Advice.FieldValue("jobExecuted") boolean executed,
         @Advice.FieldValue(value = "jobSubmittedRemotely", readOnly = false) boolean submitted) {
       if (ClusterHooks.cluster() == null || reported != Job.Status.RUNNING) {
         return false;
       }
       submitted = true;
       synchronized (job) {
-        if (job.getStatus() == Job.Status.PENDING) {
+        if (!executed && job.getStatus() == Job.Status.PENDING) {
           job.setStatus(Job.Status.RUNNING);
         }
       }
+      // See WaitHooks.Submitted.
+      synchronized (runner) {
+        runner.notifyAll();
+      }
       return true;
+    }
+  }
+
+  /**
+   * Corrects two cases in which a run is neither shown nor saved as RUNNING (0.10.0 to 0.12.1).
+   *
+   * <ul>
+   *   <li>The scheduler of a whole note asks the interpreter of its first paragraph about all.
+   *   <li>A process can still report the final status of the paragraph's last run. Zeppelin then
+   *       stops polling.
+   * </ul>
+   */
+  static final class Polled {
+    private Polled() {}
+
+    /** Returns null if Zeppelin must ask. */
+    @SuppressWarnings({"rawtypes", "unchecked"}) // The listener is generic only in some releases.
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static Job.Status enter(
+        @Advice.FieldValue("job") Job<?> job, @Advice.FieldValue("listener") JobListener runner) {
+      Interpreter own = job instanceof Paragraph ? ((Paragraph) job).getInterpreter() : null;
+      if (ClusterHooks.cluster() == null || !(own instanceof RemoteInterpreter)) {
+        return null;
+      }
+      RemoteInterpreter remote = (RemoteInterpreter) own;
+      if (remote.isOpened() && Job.Status.RUNNING.name().equals(remote.getStatus(job.getId()))) {
+        runner.onStatusChange(job, Job.Status.PENDING, Job.Status.RUNNING);
+        return Job.Status.RUNNING;
+      }
+      return job.getStatus();
+    }
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter Job.Status asked,
+        @Advice.FieldValue("job") Job<?> job,
+        @Advice.Return(readOnly = false) Job.Status status) {
+      if (asked != null) {
+        status = asked;
+      } else if (ClusterHooks.cluster() != null
+          && status.isCompleted()
+          && job.getStatus().isPending()) {
+        status = Job.Status.PENDING;
+      }
     }
   }
 }

@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
@@ -38,6 +39,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeChanges;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -64,6 +66,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   private final ClusterServices services;
   private final Notices notices;
+  private final RestGateway rest;
   private final MemberInterpreters interpreters;
   private final NoteCleanup cleanup = new NoteCleanup();
   private final MemberTree tree;
@@ -101,6 +104,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.zeppelin = zeppelin;
     this.notebook = notebook;
     this.notices = gateways.notices();
+    this.rest = gateways.rest();
     ClusterSettings settings = services.settings();
     LoginGateway logins = gateways.logins();
     this.interpreters =
@@ -442,7 +446,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return delayedSaves;
   }
 
-  RequestSaves saves() {
+  @Override
+  public RequestSaves saves() {
     return saves;
   }
 
@@ -474,6 +479,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   @Override
+  public ZeppelinProcesses processCalls() {
+    return interpreters.processes();
+  }
+
+  @Override
   public boolean isStopping() {
     return interpreters.closer().isStopping();
   }
@@ -481,6 +491,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public List<Schedule> schedules() {
     return cron.schedules();
+  }
+
+  @Override
+  public Optional<String> awaitedRun() {
+    return rest.awaitedRun();
   }
 
   ScheduledNotes cron() {

@@ -62,6 +62,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final ClusterServices services;
   private final InterpreterSettingManager manager;
   private final InterpreterCluster cluster;
+  private final ZeppelinProcesses processes;
   private final SettingsOfMember settings;
   private final AngularVariables variables;
   private final SharedValues values;
@@ -95,7 +96,7 @@ final class MemberInterpreters implements AutoCloseable {
     Launches launches = new Launches();
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups = new ZeppelinGroups(manager, inPlace, versions, gateways.paragraph());
-    ZeppelinProcesses processes =
+    this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
             manager,
@@ -239,6 +240,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   InterpreterCluster cluster() {
     return cluster;
+  }
+
+  ZeppelinProcesses processes() {
+    return processes;
   }
 
   SettingsOfMember settings() {
