@@ -27,6 +27,7 @@ public class IdleProcessesIT {
 
   private static final String TIMEOUT = "zeppelin.cluster.idle.timeout.ms";
   private static final String MEMORY = "zeppelin.cluster.process.memory.mb";
+  private static final String WARM = "zeppelin.cluster.warm";
   private static final String AFRESH = "has started afresh";
 
   private static RealCluster cluster;
@@ -40,7 +41,9 @@ public class IdleProcessesIT {
             "heartbeat.interval.ms=300",
             "load.window.ms=300",
             "placement.threshold.cpu=1",
-            "placement.user.memory.mb=10000")) {
+            "warm=true",
+            "warm.memory.fraction=1",
+            "placement.user.memory.mb=2000")) {
       options.addAll(List.of("--set", "zeppelin.cluster." + setting));
     }
     cluster =
@@ -59,6 +62,7 @@ public class IdleProcessesIT {
     JsonObject setting = cluster.setting(1, "sample");
     setting.addProperty("name", name);
     setting.add("dependencies", new JsonArray());
+    ZeppelinClient.setProperty(setting, WARM, "false");
     properties.forEach((key, value) -> ZeppelinClient.setProperty(setting, key, value));
     cluster.post(1, "/interpreter/setting", setting);
     cluster.await(
@@ -156,12 +160,22 @@ public class IdleProcessesIT {
   }
 
   @Test
-  public void anIdleProcessGivesWayAfterANoticeAndAnotherOneDoesNot() throws Exception {
-    setting("yielding", Map.of(MEMORY, "6000", "zeppelin.cluster.idle.evict.ms", "1000"));
-    setting("staying", Map.of(MEMORY, "6000"));
+  public void aWarmProcessGivesWayAtOnceAndAnIdleOneOnlyIfAllowed() throws Exception {
+    setting("yielding", Map.of(MEMORY, "1100", "zeppelin.cluster.idle.evict.ms", "1000"));
+    setting("staying", Map.of(MEMORY, "1100"));
+    setting("warmed", Map.of(MEMORY, "1100", WARM, "true"));
+    try (Browser reader = Browser.connect(cluster, 2)) {
+      reader.open(cluster.note(2, "warmed", "%warmed echo hi"));
+      cluster.await(
+          "the warm process",
+          () -> process("warmed"),
+          p -> has(p, "warm", "true") && p.has("stopTime"));
+    }
+    assertEquals(1, status().getAsJsonObject("unused").get("warm").getAsInt());
     String note = cluster.note(1, "yielding");
     String paragraph = cluster.paragraph(1, note, "%yielding echo hi");
     cluster.run(1, note, paragraph).success();
+    assertEquals(0, process("warmed").size());
     JsonObject idle =
         cluster.await("the limit", () -> process("yielding"), p -> has(p, "evictable", "true"));
     assertTrue(status().getAsJsonObject("unused").get("idleMemory").getAsLong() > 0);

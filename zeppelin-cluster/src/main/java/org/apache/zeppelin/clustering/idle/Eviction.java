@@ -21,7 +21,7 @@ final class Eviction {
   static final class Holder {
     final Entry entry;
     private final ProcessEntry process;
-    private final boolean warm;
+    final boolean warm;
     private final ProcessDetails details;
 
     /**
@@ -78,7 +78,11 @@ final class Eviction {
   /** True if a process in the way is ending, or may be stopped now or when it has started. */
   boolean helps(Map<String, Shortage> shortages) {
     return victim(shortages).isPresent()
-        || inTheWay(shortages).anyMatch(h -> h.warm || h.is(ProcessState.STOPPING));
+        || isEnding(shortages) || inTheWay(shortages).anyMatch(h -> h.warm);
+  }
+
+  boolean isEnding(Map<String, Shortage> shortages) {
+    return inTheWay(shortages).anyMatch(h -> h.is(ProcessState.STOPPING));
   }
 
   /** The process to stop now: the oldest warm one, else the one that has been idle longest. */

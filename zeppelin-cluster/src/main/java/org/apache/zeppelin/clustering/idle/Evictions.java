@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
-import org.apache.zeppelin.clustering.rpc.IdleCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -35,7 +34,7 @@ public final class Evictions implements Room {
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
-  private final IdleCalls here;
+  private final IdleProcesses here;
   private final LocalIdle local;
   private final long budgetBytes;
   private final long callMillis;
@@ -47,7 +46,7 @@ public final class Evictions implements Room {
       Metadata metadata,
       Servers servers,
       Peers peers,
-      IdleCalls here,
+      IdleProcesses here,
       LocalIdle local,
       IdleSettings settings,
       long callMillis) {
@@ -91,7 +90,10 @@ public final class Evictions implements Room {
       return false;
     }
     Eviction eviction = eviction(request);
-    eviction.victim(shortages).ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
+    if (eviction.isEnding(shortages)) {
+      here.loadChanges();
+    }
+    eviction.victim(shortages).filter(victim -> victim.warm || here.isLoadCurrent()).ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
     return eviction.helps(shortages);
   }
 

@@ -84,7 +84,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private volatile Supplier<Set<ProcessRef>> usedByNoteRuns = Set::of;
   private volatile Supplier<Set<String>> runningNotes = Set::of;
 
-  /** Until then, the measured load of this server includes a process that was stopped. */
+  /** Until then, the measured load includes a process that was stopped. */
   private volatile long staleLoadMillis;
 
   /** One process. Guarded by the lock of the outer object. */
@@ -179,6 +179,15 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
 
   private long now() {
     return TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong());
+  }
+
+  /** Called while a process ends. No users lose variables until the load shows its effect. */
+  void loadChanges() {
+    staleLoadMillis = now() + loadMillis;
+  }
+
+  boolean isLoadCurrent() {
+    return now() >= staleLoadMillis;
   }
 
   void check() {
@@ -363,12 +372,12 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       watched.remove(it.ref);
       metrics.stopped(it.warm ? IdleMetrics.Kind.WARM : IdleMetrics.Kind.IDLE, evicted);
       Runnable rest = end.get();
-      staleLoadMillis = now() + loadMillis;
+      loadChanges();
       DaemonThreads.start(
           "cluster-process-end",
           () -> {
             rest.run();
-            staleLoadMillis = now() + loadMillis;
+            loadChanges();
           });
     }
   }
@@ -511,7 +520,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
           .findAny()
           .map(entry -> update(process, entry))
           .filter(
-              it -> it.warm || (it.clock.isEvictable(it.limit, now()) && now() >= staleLoadMillis))
+              it -> it.warm || (it.clock.isEvictable(it.limit, now()) && isLoadCurrent()))
           .ifPresent(it -> stop(it, true));
     } catch (MetadataException e) {
       LOGGER.info("Process not evicted process={}: {}", process, e.getMessage());

@@ -231,7 +231,7 @@ public final class InterpreterCluster implements AutoCloseable {
 
   /** The servers that could start the process now, the best first. Blocks, but does not wait. */
   public List<String> serversWithRoom(GroupRequest request) {
-    if (isOverBudget(request)) {
+    if (choice.isOverBudget(request)) {
       return List.of();
     }
     Candidates candidates = new Candidates(servers);
@@ -339,11 +339,6 @@ public final class InterpreterCluster implements AutoCloseable {
   /** The processes that this server manages. */
   public OwnProcesses own() {
     return new OwnProcesses(managed, manager);
-  }
-
-  /** True if the user may not have this process in addition. Blocks if there is a budget. */
-  public boolean isOverBudget(GroupRequest request) {
-    return choice.isOverBudget(request);
   }
 
   /** Sets what stops other processes when no server has room for a start. */

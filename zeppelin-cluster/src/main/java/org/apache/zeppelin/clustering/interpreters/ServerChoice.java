@@ -62,6 +62,7 @@ final class ServerChoice {
       throws IOException {
     long begin = nanoTicker.getAsLong();
     String told = "";
+    boolean confirmed = false;
     try {
       while (true) {
         List<Candidate> present = candidates.present(request, tried);
@@ -79,6 +80,11 @@ final class ServerChoice {
         long waitMillis = refused ? 0 : settings.placementWaitMillis();
         if (room.make(request, decision.shortages())) {
           waitMillis = Math.max(waitMillis, settings.stopTimeoutMillis());
+          confirmed = false;
+        } else if (!confirmed && !decision.shortages().isEmpty()) {
+          // A process in the way may have ended since the decision.
+          confirmed = true;
+          continue;
         }
         long deadline = begin + TimeUnit.MILLISECONDS.toNanos(waitMillis);
         if (deadline - nanoTicker.getAsLong() <= 0) {

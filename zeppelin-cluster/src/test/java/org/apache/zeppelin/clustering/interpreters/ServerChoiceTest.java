@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
+import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
 import org.junit.Test;
 
 public class ServerChoiceTest {
@@ -97,5 +98,15 @@ public class ServerChoiceTest {
     choice.use((request, shortages) -> false);
     assertThrows(LaunchException.class, this::next);
     assertCounts(1, 1);
+  }
+
+  @Test
+  public void aStartIsNotRefusedForAProcessThatHasJustEnded() throws Exception {
+    PlacementDecision limit = decision(PlacementDecision.Kind.REFUSED, "too many processes");
+    when(limit.shortages()).thenReturn(Map.of("a:1", Shortage.USER_PROCESSES));
+    PlacementDecision place = decision(PlacementDecision.Kind.PLACE, "a:1");
+    when(placement.decide(any(), any())).thenReturn(limit, place, limit);
+    assertEquals(Optional.of("a:1"), next());
+    assertThrows(LaunchException.class, this::next);
   }
 }

@@ -348,4 +348,22 @@ public class PlacementTest {
     assertEquals(PlacementDecision.Kind.WAIT, waits.kind());
     assertTrue(waits.reason(), waits.reason().contains("a:1 downloads the dependencies of spark"));
   }
+
+  @Test
+  public void aDecisionNamesTheServersOnWhichTheEndOfAProcessHelps() {
+    PlacementRequest request = new PlacementRequest("spark", "ann", Set.of(), "a", "ann");
+    List<Candidate> servers =
+        List.of(
+            Candidate.named("a").memory(100, 99).build(),
+            Candidate.named("b").processes(1, 0, 0).maxProcesses(1).build(),
+            Candidate.named("c").processes(1, 0, 1).build(),
+            Candidate.named("d").cpu(100, 99).build());
+    PlacementSettings.Builder limits = PlacementSettings.builder().maxProcessesPerUserPerServer(1);
+    assertEquals(
+        Map.of("a", Shortage.MEMORY, "b", Shortage.PROCESSES, "c", Shortage.USER_PROCESSES),
+        new Placement(limits.build()).decide(request, servers).shortages());
+    assertEquals(
+        Shortage.USER_PROCESSES,
+        new Placement(limits.maxProcessesPerUser(1).build()).decide(request, servers).shortages().get("d"));
+  }
 }
