@@ -64,12 +64,16 @@ final class Trial {
     RunClients runs = new RunClients(servers, ann, findings);
     CronNotes cron = new CronNotes(servers, ann, findings);
     cron.make();
+    NoteRunClients noteRuns = new NoteRunClients(servers, ann, findings);
+    noteRuns.make();
     Work work = new Work(findings, options.pauseFactor);
     Work steady = new Work(findings, 1);
     metadata.start(work, options.seed);
     edits.start(work, options.seed);
     edits.startWriters(steady, options.writers, options.seed);
     runs.start(work, options.seed);
+    Work early = new Work(findings, options.pauseFactor);
+    noteRuns.start(early, options.seed);
     new PermissionClients(servers, ann, bob, findings).start(work, options.seed);
     PrivateNotes secrets = new PrivateNotes(servers, ann, findings);
     Intruder intruder = new Intruder(servers, secrets, findings);
@@ -98,13 +102,17 @@ final class Trial {
     } else {
       findings.say("all servers are online again");
     }
+    // The last runs of whole notes end while the other clients still work.
+    early.stop(LONGEST_ROUND_SECONDS);
     Thread.sleep(AFTERWARDS_MILLIS);
     work.stop(LONGEST_ROUND_SECONDS);
+    noteRuns.awaitEnds();
     steady.stop(LONGEST_ROUND_SECONDS);
     findings.say("the clients have stopped");
     cron.stop();
     ChangeLog changes = new ChangeLog(processes.deaths(), nemesis.disturbances());
     look(health, ann, processes, metadata, edits, runs, cron, changes);
+    noteRuns.check(changes);
     readers.check(ann);
     try {
       secrets.check();
