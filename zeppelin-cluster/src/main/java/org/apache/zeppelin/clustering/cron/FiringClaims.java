@@ -153,7 +153,7 @@ final class FiringClaims {
               decision == FiringDecision.TAKE_OVER
                   && local.hasStarted(noteId, entry.get().getRunMillis());
           FiringEntry changed =
-              continued ? FiringChange.end(entry.get()) : change(decision, entry, time, session);
+              continued ? FiringChange.begin(entry.get()) : change(decision, entry, time, session);
           long version = EntryCommands.version(seen);
           result =
               Blocking.await(

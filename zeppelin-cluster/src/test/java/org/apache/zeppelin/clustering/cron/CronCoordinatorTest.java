@@ -564,8 +564,11 @@ public class CronCoordinatorTest {
     recorded.add(1L);
     loseNote();
     local(0).ended(NOTE);
-    TestNodes.await("the end of the firing", () -> !local(2).entry().isSetRunMillis());
+    TestNodes.await("the firing counts as begun", () -> local(2).entry().isBegun());
     assertEquals(List.of(), runs);
+    local(0).onFiring(2);
+    awaitRun(2);
+    assertEquals(List.of(2L), runs);
   }
 
   @Category(Slow.class)
