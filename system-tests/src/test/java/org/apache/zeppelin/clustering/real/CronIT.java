@@ -198,11 +198,14 @@ public class CronIT {
       }
     }
 
-    /** Waits until each firing has appended its line. */
+    /** Waits until each firing has appended its line, unless its schedule has ended before. */
     void awaitAsManyRunsAsFirings() throws Exception {
       cluster.await(
           "equal numbers of runs and firings",
-          () -> runs() - firings().size(),
+          () ->
+              runs()
+                  + said("Firing cancelled note=" + id + " scheduled=(\\d+)").size()
+                  - firings().size(),
           difference -> difference == 0);
     }
   }

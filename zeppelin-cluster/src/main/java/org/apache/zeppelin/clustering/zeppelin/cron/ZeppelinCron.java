@@ -138,12 +138,14 @@ final class ZeppelinCron implements LocalCron {
       return;
     }
     try {
-      if (!present(noteId) || zeppelin.withNote(notes, noteId, false, ZeppelinCron::cron) == null) {
+      if (!present(noteId) || !zeppelin.withNote(notes, noteId, false, this::isScheduled)) {
+        LOGGER.info("Firing cancelled note={} scheduled={}", noteId, scheduledMillis);
         RunCoordinator coordinator = runs.coordinator();
         coordinator.notStarted(
             coordinator.newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(scheduledMillis),
             Run.Outcome.CANCELLED,
-            "The schedule was removed, or the note was moved to the trash, while the run waited");
+            "While the run waited, the schedule was removed, or the note was moved to the trash or"
+                + " to a folder without schedules");
         return;
       }
       if (busy(noteId)) {
@@ -158,6 +160,10 @@ final class ZeppelinCron implements LocalCron {
     String result = runs.runScheduled(noteId, scheduledMillis);
     LOGGER.info("Scheduled note has run note={} result={}", noteId, result);
     measure(noteId, result, System.nanoTime() - begin);
+  }
+
+  private boolean isScheduled(Note note) {
+    return cron(note) != null && note.isCronSupported(configuration);
   }
 
   @Override
