@@ -177,7 +177,12 @@ final class ProcessManager {
     } else if (!replaced) {
       // Only the entry keeps the next process from starting. Without it, this one must end at once.
       ProcessRef ref = new ProcessRef(process.interpreterGroupId(), process.epoch());
-      close(process, () -> cancelRuns.accept(ref));
+      if (WarmUps.runsIn(metadata.local(), process.interpreterGroupId())) {
+        // No paragraph has run, and Zeppelin 0.10 would first wait for the opening to end.
+        cancelRuns.accept(ref);
+      } else {
+        close(process, () -> cancelRuns.accept(ref));
+      }
     }
     process.process().stop();
     ended(process);
@@ -259,8 +264,15 @@ final class ProcessManager {
                   && now.getValue().getProcess().getState() == ProcessState.STOPPING
                   && now.getValue().getProcess().getManagerSession().equals(session);
       if (!process.stopping() && metadata.local().read(mine.getKey(), announced).orElse(false)) {
-        executor.execute(() -> stop(process, "it is warm and unused"));
+        executor.execute(() -> stopUnused(process));
       }
+    }
+  }
+
+  /** Cancels no run: one that has come too late begins again in the next process. */
+  private void stopUnused(ManagedProcess process) {
+    if (process.beginStop()) {
+      endForgotten(process, "it is warm and unused", List.of());
     }
   }
 

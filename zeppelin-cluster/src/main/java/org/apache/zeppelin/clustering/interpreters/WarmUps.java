@@ -60,6 +60,12 @@ public final class WarmUps {
     return view.get(PREFIX + host).isPresent();
   }
 
+  /** True while warm-up code may run in the process of the group. */
+  static boolean runsIn(MetadataView view, String interpreterGroupId) {
+    return view.list(PREFIX).stream()
+        .anyMatch(entry -> entry.getValue().getLock().getOwner().equals(interpreterGroupId));
+  }
+
   /** Returns false if the machine is occupied. Otherwise, call {@link #end} afterwards. */
   public boolean begin(String host, String interpreterGroupId) {
     return set(PREFIX + host, 0, interpreterGroupId);
@@ -106,9 +112,7 @@ public final class WarmUps {
    * again, or receive a cancellation that is meant for the warm-up.
    */
   public void await(String interpreterGroupId, BooleanSupplier cancelled) throws IOException {
-    while (!cancelled.getAsBoolean()
-        && metadata.local().list(PREFIX).stream()
-            .anyMatch(entry -> entry.getValue().getLock().getOwner().equals(interpreterGroupId))) {
+    while (!cancelled.getAsBoolean() && runsIn(metadata.local(), interpreterGroupId)) {
       ProcessFinder.await(new CompletableFuture<>(), RECHECK_MILLIS);
     }
   }
