@@ -78,7 +78,8 @@ final class Eviction {
   /** True if a process in the way is ending, or may be stopped now or when it has started. */
   boolean helps(Map<String, Shortage> shortages) {
     return victim(shortages).isPresent()
-        || isEnding(shortages) || inTheWay(shortages).anyMatch(h -> h.warm);
+        || isEnding(shortages)
+        || inTheWay(shortages).anyMatch(h -> h.warm);
   }
 
   boolean isEnding(Map<String, Shortage> shortages) {

@@ -93,7 +93,10 @@ public final class Evictions implements Room {
     if (eviction.isEnding(shortages)) {
       here.loadChanges();
     }
-    eviction.victim(shortages).filter(victim -> victim.warm || here.isLoadCurrent()).ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
+    eviction
+        .victim(shortages)
+        .filter(victim -> victim.warm || here.isLoadCurrent())
+        .ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
     return eviction.helps(shortages);
   }
 

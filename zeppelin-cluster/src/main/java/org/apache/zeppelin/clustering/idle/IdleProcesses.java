@@ -519,8 +519,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
           .filter(entry -> RunningProcess.of(entry).ref().equals(process))
           .findAny()
           .map(entry -> update(process, entry))
-          .filter(
-              it -> it.warm || (it.clock.isEvictable(it.limit, now()) && isLoadCurrent()))
+          .filter(it -> it.warm || (it.clock.isEvictable(it.limit, now()) && isLoadCurrent()))
           .ifPresent(it -> stop(it, true));
     } catch (MetadataException e) {
       LOGGER.info("Process not evicted process={}: {}", process, e.getMessage());

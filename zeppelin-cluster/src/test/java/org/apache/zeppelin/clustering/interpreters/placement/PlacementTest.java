@@ -364,6 +364,9 @@ public class PlacementTest {
         new Placement(limits.build()).decide(request, servers).shortages());
     assertEquals(
         Shortage.USER_PROCESSES,
-        new Placement(limits.maxProcessesPerUser(1).build()).decide(request, servers).shortages().get("d"));
+        new Placement(limits.maxProcessesPerUser(1).build())
+            .decide(request, servers)
+            .shortages()
+            .get("d"));
   }
 }
