@@ -102,10 +102,14 @@ final class RunTrace {
     return found;
   }
 
-  /** The paragraph at which a run has failed may have run, even to its end; no later one has. */
+  /**
+   * The paragraph at which a run has failed may have run, even to its end; no later one has. No
+   * client cancels a run.
+   */
   private static boolean isTrue(int paragraphs, List<String> lines, Recorded run) {
     boolean started = !List.of("skipped", "missed").contains(run.outcome);
-    return run.succeeded() == (run.done == paragraphs)
+    return !run.outcome.equals("cancelled")
+        && run.succeeded() == (run.done == paragraphs)
         && lines.containsAll(lines(run.done))
         && lines(started ? run.done + 1 : 0).containsAll(lines);
   }

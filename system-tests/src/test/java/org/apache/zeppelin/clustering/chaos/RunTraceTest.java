@@ -102,6 +102,10 @@ public class RunTraceTest {
   public void findsAFailureWithoutAFault() {
     fault = false;
     assertEquals(Set.of(RunTrace.EXPLAINED), violated("begin 1", run("failed", 0)));
-    assertEquals(Set.of(RunTrace.EXPLAINED), violated("begin 1", run("cancelled", 0)));
+  }
+
+  @Test
+  public void findsACancelThatNobodyRequested() {
+    assertEquals(Set.of(RunTrace.TRUE), violated("begin 1", run("cancelled", 0)));
   }
 }
