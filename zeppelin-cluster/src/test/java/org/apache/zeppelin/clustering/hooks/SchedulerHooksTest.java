@@ -65,7 +65,7 @@ public class SchedulerHooksTest {
     poller = Class.forName(RemoteScheduler.class.getName() + "$JobStatusPoller");
     weave(runner);
     weave(poller);
-    present = new PresentCluster(mock(Cluster.class));
+    present = new PresentCluster(mock(Cluster.class, RETURNS_DEEP_STUBS));
   }
 
   private void weave(Class<?> type) {
