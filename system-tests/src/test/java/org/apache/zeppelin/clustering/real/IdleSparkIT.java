@@ -63,7 +63,8 @@ public class IdleSparkIT {
       cluster
           .run(
               1,
-              "%spark val job = sc.parallelize(Seq(1), 1).foreachAsync(_ => Thread.sleep(900000))\n"
+              "%spark val job = sc.parallelize(Seq(1), 1).foreachAsync(_ =>"
+                  + " new java.util.concurrent.CountDownLatch(1).await())\n"
                   + "query.stop")
           .success();
       awaitAnswers(cluster, "jobs");

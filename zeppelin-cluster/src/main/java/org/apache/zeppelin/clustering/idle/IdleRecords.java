@@ -123,11 +123,11 @@ public final class IdleRecords {
   }
 
   /** Deletes the notices of this session, except those of the given groups. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
   void withdrawExcept(Set<String> groups, String session) {
     for (Entry notice : metadata.local().list(NOTICE)) {
       if (session.equals(notice.getSession())
           && !groups.contains(notice.getKey().substring(NOTICE.length()))) {
-        // If this commit fails, the next call repeats it.
         metadata.commit(List.of(EntryCommands.remove(notice.getKey(), notice.getVersion())));
       }
     }

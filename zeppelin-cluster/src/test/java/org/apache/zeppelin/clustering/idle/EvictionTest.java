@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.junit.Test;
 
+/** Which processes give way to a start that waits. */
 public class EvictionTest {
 
   private static final Map<String, Shortage> MEMORY = Map.of("a", Shortage.MEMORY);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.Test;
 
+/** When an idle process gets its notice, and when it is stopped. */
 public class IdleClockTest {
 
   private static final long REPORT = 3_000;

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 
+/** A run and the stop of an idle process never overlap. */
 public class RunGateTest {
 
   @Test(timeout = 10_000)

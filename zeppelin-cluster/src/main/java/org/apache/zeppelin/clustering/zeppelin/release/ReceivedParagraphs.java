@@ -110,7 +110,7 @@ public final class ReceivedParagraphs extends Application {
       if (mark == null) {
         return;
       }
-      String[] parts = mark.split(" ");
+      String[] parts = mark.split(" ", 2);
       if (fenced.contains(parts[0])) {
         throw new IllegalStateException("The paragraph was not run: another server has the run");
       }
@@ -126,7 +126,7 @@ public final class ReceivedParagraphs extends Application {
         last.putIfAbsent(id, Map.entry(0L, new WeakReference<>(null)));
         return "";
       }
-      String[] parts = id.split(" ");
+      String[] parts = id.split(" ", 2);
       long number = Long.parseLong(parts[1]);
       fenced.add(parts[0]);
       Map.Entry<Long, WeakReference<Object>> received = last.get(parts[0]);

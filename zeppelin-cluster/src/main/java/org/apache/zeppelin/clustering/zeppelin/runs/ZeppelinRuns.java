@@ -454,7 +454,7 @@ public final class ZeppelinRuns implements LocalRuns {
     boolean scheduled =
         status.isPending() || (status.isRunning() && paragraph.getInterpreter() != null);
     boolean missed =
-        execution == null || !execution.isIn(note) ? !scheduled : execution.looksFor(paragraph);
+        (execution == null || !execution.isIn(note)) ? !scheduled : execution.looksFor(paragraph);
     if (missed && owns(noteId) && coordinator.hasAhead(noteId, paragraph.getId())) {
       coordinator.cancelPresent(noteId);
       return true;

@@ -12,6 +12,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.junit.Test;
 
+/** What the next owner makes of the paragraphs in a stored note. */
 public class RecoveryTest {
 
   @Test

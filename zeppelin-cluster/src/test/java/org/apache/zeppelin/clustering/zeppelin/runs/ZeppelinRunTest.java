@@ -12,6 +12,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.junit.Test;
 
+/** How a continued run treats the paragraph of its lost owner. */
 public class ZeppelinRunTest {
 
   /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
