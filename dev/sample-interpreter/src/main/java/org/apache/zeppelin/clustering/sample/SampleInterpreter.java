@@ -45,6 +45,7 @@ public final class SampleInterpreter extends Interpreter {
 
   private final Map<String, Run> runs = new ConcurrentHashMap<>();
   private final String schedulerName = SampleInterpreter.class.getName() + "@" + hashCode();
+  private volatile boolean opened;
 
   public SampleInterpreter(Properties properties) {
     super(properties);
@@ -56,12 +57,16 @@ public final class SampleInterpreter extends Interpreter {
     if (!failure.isBlank()) {
       throw new InterpreterException(failure);
     }
+    opened = true;
   }
 
   @Override
   public void close() {
     runs.values().forEach(Run::cancel);
-    SchedulerFactory.singleton().removeScheduler(schedulerName);
+    // After a failed open, a thread of the scheduler calls this. It would wait for its own end.
+    if (opened) {
+      SchedulerFactory.singleton().removeScheduler(schedulerName);
+    }
   }
 
   @Override
