@@ -113,11 +113,8 @@ public final class WarmUp {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException("It took longer than " + timeoutMillis + " ms");
       }
-      boolean stops = !unused.getAsBoolean() && !step.needed();
-      if (stops && step.opens()) {
-        // This interpreter has no precode, and the user may need another one.
-        return false;
-      }
+      // An opening must end before the user's paragraph begins: PySpark would take over its "z".
+      boolean stops = !unused.getAsBoolean() && !step.needed() && !step.opens();
       if (stops && !await(result, CANCEL_MILLIS)) {
         cancelled = true;
         call(
