@@ -214,7 +214,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     Predicate<String> running = allIdle ? any -> false : running();
     Predicate<ProcessRef> needed = watched.isEmpty() ? any -> false : neededByNoteRuns();
     for (Watched it : watched.values()) {
-      boolean runs = !it.clock.isIdle() && running.test(it.ref.getInterpreterGroupId());
+      // A run first removes the mark of a warm process, so a silent server does not keep it.
+      boolean runs = !it.warm && !it.clock.isIdle() && running.test(it.ref.getInterpreterGroupId());
       it.clock.observe(uses.get(it.ref), runs || (!it.warm && needed.test(it.ref)), now());
     }
     return List.copyOf(watched.values());

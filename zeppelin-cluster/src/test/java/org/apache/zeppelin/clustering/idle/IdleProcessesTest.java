@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
@@ -52,6 +53,7 @@ public class IdleProcessesTest {
   private final Peers peers = mock(Peers.class);
   private final InterpreterCluster cluster = mock(InterpreterCluster.class, RETURNS_DEEP_STUBS);
   private final OwnProcesses own = mock(OwnProcesses.class);
+  private final MetadataView view = mock(MetadataView.class);
   private final LocalIdle local = mock(LocalIdle.class);
   private final ClusterService.Iface other = mock(ClusterService.Iface.class);
   private final ProcessEntry process =
@@ -62,7 +64,6 @@ public class IdleProcessesTest {
   @Before
   public void create() throws TException {
     Metadata metadata = mock(Metadata.class);
-    MetadataView view = mock(MetadataView.class);
     when(metadata.local()).thenReturn(view);
     when(servers.id()).thenReturn("a");
     when(servers.session()).thenReturn(Optional.empty());
@@ -74,7 +75,7 @@ public class IdleProcessesTest {
     when(other.askUsage(REF, true)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
     when(peers.callOthers(any(), anyLong(), any(), any()))
         .thenAnswer(call -> callOther(call.getArgument(2), call.getArgument(3)));
-    IdleSettings settings = new IdleSettings(1_000, 0, 0, 0, 1, 0);
+    IdleSettings settings = new IdleSettings(1_000, 1_000, 0, 0, 1, 0);
     idle =
         new IdleProcesses(
             metadata,
@@ -153,6 +154,16 @@ public class IdleProcessesTest {
   public void aServerWithoutAHeartbeatAtTheLeaderKeepsIt() throws TException {
     when(peers.others(any())).thenReturn(List.of("b"));
     assertKept();
+  }
+
+  @Test
+  public void aServerThatIsDownDoesNotKeepAWarmProcess() throws TException {
+    Entry mark = new Entry().setEpoch(7).setValue(EntryValue.lock(new LockEntry("0", "session")));
+    when(view.get("lock/warm/group")).thenReturn(Optional.of(mark));
+    when(peers.others(any())).thenReturn(List.of("b"));
+    when(other.askUsage(REF, true)).thenThrow(new TException("refused"));
+    passTheLimit();
+    assertEquals(1, idle.metrics().stops(IdleMetrics.Kind.WARM, false));
   }
 
   @Test
