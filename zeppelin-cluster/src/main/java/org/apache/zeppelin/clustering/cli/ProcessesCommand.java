@@ -45,7 +45,10 @@ final class ProcessesCommand extends ReadCommand {
               : Words.size(process.get("memoryUsed").number()),
           state(process, now));
     }
-    return table + sums();
+    // Scripts read each line of the standard output as a process.
+    err().print(sums());
+    err().flush();
+    return table.toString();
   }
 
   private static String state(Json process, Instant now) {
@@ -67,7 +70,7 @@ final class ProcessesCommand extends ReadCommand {
     }
     return String.format(
         Locale.ROOT,
-        "%nWarm: %d with %s. Idle: %d with %s. Warm starts: %d, used: %d.%n",
+        "Warm: %d with %s. Idle: %d with %s. Warm starts: %d, used: %d.%n",
         unused.get("warm").number(),
         Words.size(unused.get("warmMemory").number()),
         unused.get("idle").number(),

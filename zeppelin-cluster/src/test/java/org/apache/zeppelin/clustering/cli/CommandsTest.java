@@ -143,13 +143,13 @@ public class CommandsTest {
             + "\"warmStarts\":4,\"warmUses\":3}}");
     server.on("POST processes/md/keep", 200, "OK", "It is kept", "null");
     assertEquals(0, run("processes"));
-    for (String part :
-        List.of(
-            " warm",
-            "idle, stops in 0 s",
-            "Warm: 1 with 1.0 KB. Idle: 1 with 2.0 KB. Warm starts: 4, used: 3.")) {
+    for (String part : List.of(" warm", "idle, stops in 0 s")) {
       assertTrue(out.toString(), out.toString().contains(part));
     }
+    assertEquals(out.toString(), 3, out.toString().lines().count());
+    assertEquals(
+        "Warm: 1 with 1.0 KB. Idle: 1 with 2.0 KB. Warm starts: 4, used: 3.",
+        err.toString().strip());
     assertEquals(err.toString(), 0, run("keep", "md"));
   }
 
