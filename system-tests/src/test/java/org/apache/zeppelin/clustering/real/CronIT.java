@@ -256,6 +256,51 @@ public class CronIT {
     }
   }
 
+  private static void awaitInHistory(Scheduled note, String outcome) throws Exception {
+    ann.await(
+        "a run that is " + outcome,
+        () -> ann.get(2, "/cluster/runs/" + note.id).getAsJsonObject().get("history").toString(),
+        history -> history.contains("\"outcome\":\"" + outcome + "\""));
+  }
+
+  @Test
+  public void aFiringDuringARunIsRecordedAsSkipped() throws Exception {
+    Scheduled note = new Scheduled(1);
+    Path gate = FOLDER.getRoot().toPath().resolve("gate-" + note.id);
+    ann.paragraph(1, note.id, "%sample wait " + gate);
+    note.schedule(1, "* * * * * ?");
+    try {
+      awaitInHistory(note, "skipped");
+    } finally {
+      ann.delete(1, "/notebook/cron/" + note.id);
+      Files.createFile(gate);
+    }
+  }
+
+  /** A firing waits for a minute, and the paused servers do not have it. */
+  @Test
+  public void aFiringWithoutAMajorityIsRecordedAsMissed() throws Exception {
+    Scheduled note = new Scheduled(2);
+    note.schedule(2);
+    cluster.await(
+        "the schedule on server 1",
+        () -> ann.get(1, "/cluster/runs/" + note.id).getAsJsonObject(),
+        runs -> runs.has("cron"));
+    cluster.script("pause", "2");
+    cluster.script("pause", "3");
+    try {
+      Pattern late = Pattern.compile("Late firings dropped count=\\d+ note=" + note.id);
+      cluster.await("a late firing", 120, 500, () -> late.matcher(cluster.log(1)).find(), is -> is);
+    } finally {
+      cluster.script("resume", "2");
+      cluster.script("resume", "3");
+      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+      ann.awaitOnline(SERVERS);
+    }
+    awaitInHistory(note, "missed");
+    ann.delete(1, "/notebook/cron/" + note.id);
+  }
+
   @Test
   public void schedulesUseTheTimeZoneOfTheLeader() throws Exception {
     int leader = 2;

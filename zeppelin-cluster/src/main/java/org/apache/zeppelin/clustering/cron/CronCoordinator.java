@@ -254,11 +254,25 @@ public final class CronCoordinator implements AutoCloseable {
   }
 
   private final class Follower implements MetadataListener {
+    private volatile long proposed;
+
+    @Override
+    public void proposed(long index, long leaderMillis) {
+      proposed = index;
+    }
+
     @Override
     public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
       boolean firing = key.startsWith(Keys.FIRING_PREFIX);
       if (firing) {
         after.ifPresent(CronCoordinator.this::addIfLeft);
+      }
+      // A snapshot does not show which firings were decided meanwhile.
+      if (firing && after.isPresent() && index == proposed) {
+        claims.reportMissed(
+            noteId(key),
+            before.map(entry -> entry.getValue().getFiring()),
+            after.get().getValue().getFiring());
       }
       boolean unowned = key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty();
       if (firing || unowned) {

@@ -43,7 +43,7 @@ final class FiringClaims {
   private final LocalCron local;
   private final RetryingWriter retryingWriter;
 
-  /** The firings that this server has dropped since the last decision, by note. */
+  /** The firings that this server has dropped, until a decision passes them, by note. */
   private final Map<String, NavigableSet<Long>> dropped = new ConcurrentHashMap<>();
 
   FiringClaims(
@@ -103,17 +103,19 @@ final class FiringClaims {
   }
 
   /**
-   * Only the server that decides the next firing reports missed ones, so each is reported once.
-   *
-   * @param before the entry that this server's decision has replaced
+   * Reports the dropped firings that an entry of the log has passed over. Every server does so,
+   * because the one that decides the next firing may not have been running when they were due.
    */
-  private void reportMissed(String noteId, Optional<FiringEntry> before) {
-    for (long time : dropped.getOrDefault(noteId, Collections.emptyNavigableSet())) {
-      if (before.filter(entry -> FiringDecision.decided(entry, time)).isEmpty()) {
+  void reportMissed(String noteId, Optional<FiringEntry> before, FiringEntry after) {
+    NavigableSet<Long> times = dropped.getOrDefault(noteId, Collections.emptyNavigableSet());
+    for (long time : times) {
+      if (FiringDecision.decided(after, time)
+          && times.remove(time)
+          && !after.getDecidedMillis().contains(time)
+          && before.filter(entry -> FiringDecision.decided(entry, time)).isEmpty()) {
         local.missed(noteId, time);
       }
     }
-    dropped.remove(noteId);
   }
 
   /** Without {@link Metadata#update}, because the note stays in use during each attempt. */
@@ -164,7 +166,6 @@ final class FiringClaims {
             continue;
           }
           if (result.getCode() == ResultCode.OK) {
-            reportMissed(noteId, entry);
             if (decision == FiringDecision.SKIP) {
               LOGGER.info(SKIPPED, noteId, time, refusal.orElse(RUNNING));
               if (refusal.isEmpty()) {

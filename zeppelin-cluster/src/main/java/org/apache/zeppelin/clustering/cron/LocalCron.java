@@ -31,7 +31,10 @@ public interface LocalCron {
   /** Records a firing that was skipped because the note was still running. Does not block. */
   void skipped(String noteId, long scheduledMillis);
 
-  /** Records a firing that no server has decided in time. Does not block. */
+  /**
+   * Records a firing that no server has decided in time. Several servers can report the same one.
+   * Does not block.
+   */
   void missed(String noteId, long scheduledMillis);
 
   /**

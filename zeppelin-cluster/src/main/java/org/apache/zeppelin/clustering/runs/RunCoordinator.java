@@ -3,6 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -482,6 +484,17 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private Stream<Run> runsOf(String noteId) {
     Optional<Run> present = entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
     return Stream.concat(present.stream(), history(noteId).stream());
+  }
+
+  /** Records a missed firing once, however many servers report it. Does not block. */
+  public void missed(String noteId, long dueMillis) {
+    byte[] firing = (noteId + " " + dueMillis).getBytes(StandardCharsets.UTF_8);
+    String id = UUID.nameUUIDFromBytes(firing).toString().replace("-", "");
+    notStarted(
+        newRun(id, noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis),
+        Run.Outcome.MISSED,
+        "No majority of servers was reachable, or the note could not be opened, before a later run"
+            + " was due");
   }
 
   /** Adds a run to the history that has not started. Does not block. */

@@ -346,6 +346,23 @@ public class CronCoordinatorTest {
 
     awaitRun(late);
     assertEquals(List.of(1L, late), runs);
+    TestNodes.await("the report of each server", () -> missed.size() >= locals.size());
+    assertEquals(List.of(2L, 2L, 2L), missed);
+  }
+
+  /** As after an outage of two servers, one of which has become the owner. */
+  @Test
+  public void aFiringIsMissedAlsoIfOnlyAnotherServerThanTheOwnerHadIt() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(1).onFiring(late);
+
+    local(0).onFiring(late);
+
+    TestNodes.await("the report", () -> !missed.isEmpty());
     assertEquals(List.of(2L), missed);
   }
 

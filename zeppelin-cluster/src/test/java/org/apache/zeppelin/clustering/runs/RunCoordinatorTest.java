@@ -61,6 +61,9 @@ public class RunCoordinatorTest {
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
   private String isolation = "";
+  private volatile int restarts;
+  private volatile Step everyResult = Step.DONE;
+  private volatile RunningProcess everyProcess;
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
 
@@ -117,7 +120,7 @@ public class RunCoordinatorTest {
   private class Paragraphs implements LocalRun {
     private final int count;
     volatile boolean lost;
-    RunningProcess process;
+    RunningProcess process = everyProcess;
 
     Paragraphs(int count) {
       this.count = count;
@@ -125,14 +128,14 @@ public class RunCoordinatorTest {
 
     /** Called after a paragraph was sent. */
     Step result(String paragraphId) throws IOException {
-      return Step.DONE;
+      return everyResult;
     }
 
     @Override
     public RunPlan plan() {
       List<String> ids =
           IntStream.range(0, count).mapToObj(i -> "p" + i).collect(Collectors.toList());
-      return new RunPlan(ids, this::state, false, 0, "");
+      return new RunPlan(ids, this::state, false, restarts, "");
     }
 
     @Override
@@ -231,6 +234,55 @@ public class RunCoordinatorTest {
     assertEquals(Run.Outcome.FAILED, run.outcome());
     assertEquals(List.of("p1", "<first>"), List.of(run.failedParagraph(), run.error()));
     assertEquals(List.of("p0", "p1"), sent);
+  }
+
+  @Test
+  public void aFiringThatAllServersHaveMissedIsRecordedOnce() throws Exception {
+    for (RunCoordinator server : servers) {
+      server.missed(note, 1_000);
+    }
+    for (TestNode node : NODES) {
+      // The writes of a server are committed in their order.
+      Blocking.await(node.metadata.commit(List.of(EntryCommands.remove(Keys.note(note)))));
+    }
+    Blocking.await(NODES.get(0).metadata.get(Keys.note(note)));
+
+    List<Run> history = servers.get(0).history(note);
+    assertEquals(1, history.size());
+    assertEquals(Run.Outcome.MISSED, history.get(0).outcome());
+    assertEquals(1_000, history.get(0).dueMillis());
+  }
+
+  /** Returns the attempts of a run whose first paragraph always ends like this. */
+  private List<Integer> attempts(Step.Kind kind, int allowedRestarts) throws Exception {
+    restarts = allowedRestarts;
+    everyResult = new Step(kind, "no result");
+    everyProcess = new RunningProcess(note, 5, "manager", "ended session", "localhost", 1);
+    RunCoordinator owner = servers.get(0);
+    run(new Paragraphs(2));
+    TestNodes.await(
+        "the last attempt",
+        () -> {
+          owner.resume(note);
+          return !owner.isRunning(note);
+        });
+    return owner.history(note).stream().map(Run::attempt).sorted().collect(Collectors.toList());
+  }
+
+  @Test
+  public void aRunStartsAgainAsOftenAsItsNoteAllows() throws Exception {
+    assertEquals(List.of(1, 2, 3), attempts(Step.Kind.LOST, 2));
+    assertEquals(List.of("p0", "p0", "p0"), sent);
+  }
+
+  @Test
+  public void aRunDoesNotStartAgainByDefault() throws Exception {
+    assertEquals(List.of(1), attempts(Step.Kind.LOST, 0));
+  }
+
+  @Test
+  public void aRunDoesNotStartAgainAfterAnError() throws Exception {
+    assertEquals(List.of(1), attempts(Step.Kind.ERROR, 2));
   }
 
   @Test

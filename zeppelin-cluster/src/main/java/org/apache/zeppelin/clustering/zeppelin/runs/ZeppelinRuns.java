@@ -308,11 +308,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Records a firing that no server has decided. Does not block. */
   public void missed(String noteId, long dueMillis) {
-    coordinator.notStarted(
-        scheduled(noteId, dueMillis),
-        Run.Outcome.MISSED,
-        "No majority of servers was reachable, or the note could not be opened, before a later run"
-            + " was due");
+    coordinator.missed(noteId, dueMillis);
   }
 
   /** The start time in the names of the warm processes for the run that is due at that time. */
