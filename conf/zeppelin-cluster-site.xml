@@ -537,7 +537,8 @@
     <name>zeppelin.cluster.cron.runs.max</name>
     <value>10</value>
     <description>How many scheduled runs this server executes at a time. Further ones wait for their
-      turn, without a time limit. Each run starts its own interpreter processes. Choose a number for
+      turn, without a time limit. Runs that it continues or starts again do not count.
+      Each run starts its own interpreter processes. Choose a number for
       which the servers have room: a start fails after zeppelin.cluster.placement.wait.ms without
       room, or after zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
   </property>

@@ -70,7 +70,8 @@ serviceMonitor:
   interval: 15s
   labels: {}
 
-# Without the launcher, the memory must also suffice for the interpreter processes.
+# Without the launcher, the memory must also suffice for the interpreter processes. Warm
+# processes may take a quarter of the memory limit, or of the node's memory if there is no limit.
 resources:
   requests:
     cpu: "1"

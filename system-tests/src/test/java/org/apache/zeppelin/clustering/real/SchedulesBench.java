@@ -143,7 +143,6 @@ public final class SchedulesBench {
   private void awaitSchedules(RealCluster ann) throws IOException, InterruptedException {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      // The first call about notes starts Zeppelin's scheduler.
       ann.await("the notes of server " + server, () -> ann.get(asked, "/notebook"), list -> true);
     }
     for (int server = 1; server <= SERVERS; server++) {
