@@ -143,18 +143,19 @@ public class StoppedProcessCases {
       String text = "%sample append " + file + " " + line + "\necho " + line;
       String id = cluster.paragraph(server, note, text);
       cluster.start(server, note, id);
-      JsonObject run =
-          cluster.await(
-              "the end of a run",
-              () -> cluster.paragraphOf(server, note, id),
-              p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      cluster.await(
+          "the end of a run",
+          () -> cluster.paragraphOf(server, note, id),
+          p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      // Zeppelin writes the result before the status, without a lock. The run can end in between.
+      JsonObject run = cluster.paragraphOf(server, note, id);
       String status = run.get("status").getAsString();
       if (!last && status.equals("ERROR")) {
         // Sent in the moment in which the process ended.
         assertTrue(run.toString(), run.toString().contains("Run the paragraph again"));
       } else if (last || status.equals("FINISHED")) {
         assertEquals(run.toString(), "FINISHED", status);
-        assertTrue(run.toString(), run.get("results").toString().contains(line));
+        assertTrue(run.toString(), String.valueOf(run.get("results")).contains(line));
         lines.add(line);
       }
     } while (!last);
