@@ -298,7 +298,7 @@ public final class CronCoordinator implements AutoCloseable {
 
     @Override
     public void published(long index, String topic, byte[] payload) {
-      schedules.onPublished(topic, payload);
+      schedules.onPublished(topic, payload).ifPresent(claims::scheduleChanged);
     }
 
     @Override

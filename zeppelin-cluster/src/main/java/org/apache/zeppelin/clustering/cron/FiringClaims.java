@@ -34,8 +34,8 @@ final class FiringClaims {
   private static final String SKIPPED = "Firing skipped note={} scheduled={} reason=\"{}\"";
   private static final String RUNNING = "the note is still running";
 
-  /** Limits the memory for a frequent schedule while there is no majority. */
-  private static final int MOST_DROPPED = 100;
+  /** Limits the records that all servers write at once when the majority returns. */
+  private static final int MOST_DROPPED = 5;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -100,6 +100,11 @@ final class FiringClaims {
     if (times.size() > MOST_DROPPED) {
       times.pollFirst();
     }
+  }
+
+  /** A server that was cut off has dropped firings that the changed schedule does not have. */
+  void scheduleChanged(String noteId) {
+    dropped.remove(noteId);
   }
 
   /**

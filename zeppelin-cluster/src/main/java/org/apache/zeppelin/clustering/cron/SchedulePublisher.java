@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -73,12 +74,15 @@ final class SchedulePublisher {
     return retryingWriter.commit(TOPIC + "/" + noteId, List.of(Command.publish(publish)));
   }
 
-  void onPublished(String topic, byte[] payload) {
-    if (topic.equals(TOPIC)) {
-      ScheduleChange change = Codec.decode(payload, new ScheduleChange());
-      if (!change.getServer().equals(self)) {
-        local.schedule(change.getNoteId(), change.getCron());
-      }
+  /** Returns the note whose schedule has changed; empty for another topic. */
+  Optional<String> onPublished(String topic, byte[] payload) {
+    if (!topic.equals(TOPIC)) {
+      return Optional.empty();
     }
+    ScheduleChange change = Codec.decode(payload, new ScheduleChange());
+    if (!change.getServer().equals(self)) {
+      local.schedule(change.getNoteId(), change.getCron());
+    }
+    return Optional.of(change.getNoteId());
   }
 }

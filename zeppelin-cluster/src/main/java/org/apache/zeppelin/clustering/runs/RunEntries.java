@@ -74,7 +74,24 @@ final class RunEntries {
 
   /** Newest first. */
   List<Run> history(String noteId) {
-    return ended(noteId).stream().map(entry -> read(entry, Run.class)).collect(Collectors.toList());
+    List<Entry> entries = ended(noteId);
+    List<Run> runs = new ArrayList<>();
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      insert(runs, read(entries.get(i), Run.class));
+    }
+    return runs;
+  }
+
+  /** Adds the newest record. A missed firing can be recorded after a later one has run. */
+  private static void insert(List<Run> runs, Run run) {
+    int at = 0;
+    for (int i = 0; run.outcome() == Run.Outcome.MISSED && i < runs.size(); i++) {
+      Run other = runs.get(i);
+      if (other.trigger() == Run.Trigger.SCHEDULE && other.dueMillis() > run.dueMillis()) {
+        at = i + 1;
+      }
+    }
+    runs.add(at, run);
   }
 
   private List<Entry> ended(String noteId) {
@@ -123,7 +140,7 @@ final class RunEntries {
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.set(key(run), 0, value(run, "")));
     List<Run> runs = new ArrayList<>(history(run.noteId()));
-    runs.add(0, run);
+    insert(runs, run);
     Set<String> staying = new TreeSet<>(Set.of(key(run)));
     failures(runs).limit(1).map(RunEntries::key).forEach(staying::add);
     failures(runs)

@@ -350,6 +350,24 @@ public class CronCoordinatorTest {
     assertEquals(List.of(2L, 2L, 2L), missed);
   }
 
+  @Test
+  public void aFiringOfAFormerScheduleIsNotMissed() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(1).onFiring(late);
+
+    local(0).firings.scheduleChanged(NOTE, "changed");
+    local(0).onFiring(late);
+
+    // The server has followed the decision when it has the schedule that was published after it.
+    local(0).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    assertEquals(List.of(), missed);
+  }
+
   /** As after an outage of two servers, one of which has become the owner. */
   @Test
   public void aFiringIsMissedAlsoIfOnlyAnotherServerThanTheOwnerHadIt() throws Exception {

@@ -253,6 +253,21 @@ public class RunCoordinatorTest {
     assertEquals(1_000, history.get(0).dueMillis());
   }
 
+  /** Otherwise the schedule would count as failing until its next run. */
+  @Test
+  public void aMissedFiringStandsBeforeALaterRunThatWasRecordedEarlier() throws Exception {
+    RunCoordinator owner = servers.get(0);
+    Run later = owner.newRun(note, Run.Trigger.SCHEDULE, "ann").dueMillis(2_000).build();
+    owner.run(later, new Paragraphs(1));
+
+    owner.missed(note, 1_000);
+
+    TestNodes.await("the record", () -> owner.history(note).size() == 2);
+    assertEquals(
+        List.of(Run.Outcome.SUCCEEDED, Run.Outcome.MISSED),
+        owner.history(note).stream().map(Run::outcome).collect(Collectors.toList()));
+  }
+
   /** Returns the attempts of a run whose first paragraph always ends like this. */
   private List<Integer> attempts(Step.Kind kind, int allowedRestarts) throws Exception {
     restarts = allowedRestarts;
