@@ -55,7 +55,10 @@ public final class WarmBench {
     // The module's lines for shared logins are not needed: each user stays on one server.
     Path shiro =
         Files.writeString(
-            dir.resolve("shiro.ini"), users + "[urls]\n/api/version = anon\n/** = authc\n");
+            dir.resolve("shiro.ini"),
+            users
+                + "[main]\nshiro.loginUrl = /api/login\n[roles]\nadmin = *\n"
+                + "[urls]\n/api/version = anon\n/** = authc\n");
     ExecutorService threads = Executors.newFixedThreadPool(CROWD);
     try (RealCluster started =
         RealCluster.up(
