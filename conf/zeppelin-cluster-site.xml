@@ -357,6 +357,13 @@
       that users see the error of the start instead of this timeout.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.notes.max</name>
+    <value>150000</value>
+    <description>The number of notes, including the trash, from which users cannot add more. Notes
+      that a storage already has are always taken over. Raise the heap with this limit.</description>
+  </property>
+
+  <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>300000</value>
     <description>How long, in milliseconds, a server owns a note that no browser shows and in which

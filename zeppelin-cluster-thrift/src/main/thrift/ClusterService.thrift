@@ -153,11 +153,8 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
   /**
-   * The holder of the lock of the tree of notes is about to change the paths of these notes, which
-   * the called server owns. Returns when the called server writes none of them. It writes them again
-   * when that lock is released. May be called any number of times.
-   *
-   * @param treeLock the log index at which the lock was taken
+   * A server of a release before format 4 is about to change the paths of these notes, which the
+   * called server owns. Fails if the notes are in a shared storage.
    */
   void lockPaths(1: i64 treeLock, 2: list<string> noteIds)
       throws (1: ClusterManagerService.UnavailableException unavailable),

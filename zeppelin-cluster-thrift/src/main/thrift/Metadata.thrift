@@ -244,9 +244,21 @@ struct ContentEntry {
   2: optional SegmentPointer revisions
 }
 
-/** Where a note is in the tree, if servers keep notes on their own disks. Key `path/<noteId>`. */
+/**
+ * Where a note is in the tree. Key `path/<noteId>`. Until its first save, a new note has the key
+ * `draft/<noteId>` instead, tied to the session of its owner.
+ */
 struct PathEntry {
   1: required string path
+}
+
+/**
+ * The file of a note in a shared storage has not followed a move or the removal of the note. Key
+ * `file/<noteId>`. The owner of the note deletes the entry when the file has followed.
+ */
+struct FileEntry {
+  /** Former paths of the note. The file is at one of them, or at the present path. */
+  1: required list<string> places
 }
 
 /**
@@ -285,6 +297,7 @@ union EntryValue {
   13: ContentEntry content,
   14: StoreEntry store,
   15: PathEntry path,
+  16: FileEntry file,
   30: ConfEntry conf
 }
 
@@ -376,6 +389,38 @@ struct RaiseFormatCommand {
   2: required string release
 }
 
+enum TreeStep {
+  /** Gives a new note its path, for as long as the session lasts. */
+  DRAFT = 1,
+  /** The note is stored, so it stays in the tree. Does nothing if the note is no draft. */
+  STORED = 2,
+  /**
+   * A storage has the note at the path, or lacks it if there is no path. Does nothing if the note was
+   * changed since `version`. If the path is taken, the note gets its id appended.
+   */
+  FOUND = 3,
+  MOVE_NOTE = 4,
+  REMOVE_NOTE = 5,
+  /** Merges the folders if the new path has notes. */
+  MOVE_FOLDER = 6,
+  REMOVE_FOLDER = 7
+}
+
+/** Changes the tree of notes. */
+struct TreeCommand {
+  1: required TreeStep step,
+  /** Id of the note, or path of the folder. */
+  2: required string subject,
+  /** The new path. */
+  3: optional string path,
+  /** For DRAFT. */
+  4: optional string session,
+  /** For FOUND: version of the note's path; 0 if it has none. */
+  5: optional i64 version,
+  /** For folders: the user and roles that must own all notes. Absent if the user may change any note. */
+  6: optional set<string> actor
+}
+
 /** Exactly one field is set. */
 union Command {
   1: PutCommand put,
@@ -386,7 +431,8 @@ union Command {
   6: PublishCommand publish,
   7: RequireSessionCommand requireSession,
   8: RaiseFormatCommand raiseFormat,
-  9: RequireEntryCommand requireEntry
+  9: RequireEntryCommand requireEntry,
+  10: TreeCommand tree
 }
 
 /** Makes a retried request apply once: results are kept in the replicated state under this id. */
@@ -436,6 +482,15 @@ enum ResultCode {
   REFUSED = 4
 }
 
+/** Why a TreeCommand was refused. */
+enum TreeRefusal {
+  /** The message is the path that another note has. */
+  PATH_TAKEN = 1,
+  NOT_FOUND = 2,
+  /** The message is the number of notes that the actor does not own. */
+  NOT_OWNER = 3
+}
+
 struct Result {
   1: required ResultCode code,
   /** Log index at which the request was applied. */
@@ -443,7 +498,8 @@ struct Result {
   /** For CONFLICT: position of the command that failed, and what stands there (absent: nothing). */
   3: optional i32 failedCommand,
   4: optional Entry current,
-  5: optional string message
+  5: optional string message,
+  6: optional TreeRefusal refusal
 }
 
 /** What the leader answers to requests, in their order. */

@@ -63,11 +63,7 @@ final class AccessHooks {
             .in(service)
             .method("removeNoteAuth", STRING)
             .advice("PermissionHooks$Remove"));
-    hooks.add(
-        Hook.forPurpose("delete the permissions and schedules of notes in a removed folder")
-            .in("notebook.NoteManager")
-            .method("removeFolder")
-            .advice("PermissionHooks$RemoveFolder"));
+    
     hooks.add(
         Hook.forPurpose("commit what a user changes at once, before he is told")
             .in(service)

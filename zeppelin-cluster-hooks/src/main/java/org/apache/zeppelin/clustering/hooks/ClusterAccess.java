@@ -2,10 +2,12 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteAuth;
+import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.Credentials;
 import org.apache.zeppelin.user.UserCredentials;
@@ -50,18 +52,12 @@ public interface ClusterAccess {
    */
   boolean permit(String method, String noteId, Set<String> names) throws IOException;
 
-  /** Deletes the permissions of a removed note; false when Zeppelin must delete them. */
+  /** Called for a removed note; false when Zeppelin must delete its permissions. */
   boolean permissionsOfRemoved(String noteId);
 
-  /**
-   * Called before a folder is removed.
-   *
-   * @return the argument for {@link #folderRemoved}; null when that call is not needed
-   */
-  Object notesIn(String folder);
 
-  /** Deletes the permissions and the schedules of the notes in a removed folder. */
-  void folderRemoved(Object notes);
+
+
 
   /**
    * Called before Zeppelin writes its file of permissions. Commits the changes of the calling
@@ -89,7 +85,7 @@ public interface ClusterAccess {
   /**
    * Like {@link #listingBegins}, for a list that no user waits for.
    *
-   * @return false if this server cannot read the permissions; {@link #listingEnds} must not be
+   * @return false if the list is sent later; {@link #listingEnds} must not be
    *     called then
    */
   boolean showingBegins();
@@ -103,10 +99,15 @@ public interface ClusterAccess {
   /** Ends a listing. */
   void listingEnds();
 
-  /** Updates this server's list of notes from the storage. Notes in memory do not change. */
-  void rereadNotes() throws IOException;
+  /**
+   * Lists the notes that a user may see, in the order of their paths.
+   *
+   * @param filter Zeppelin's {@code Predicate} or {@code Function} of note ids
+   * @return null when Zeppelin must answer
+   */
+  List<NoteInfo> list(Object filter) throws IOException;
 
-  /** Called when this server has reloaded its list of notes from the storage. */
+  /** Called when a user reloads the notes. Compares the tree with the storage. */
   void notesReloaded() throws IOException;
 
   /** Called when Zeppelin has read its file of credentials. */

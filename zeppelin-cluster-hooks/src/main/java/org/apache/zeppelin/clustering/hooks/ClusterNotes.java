@@ -2,17 +2,16 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
+import java.util.List;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Calls from the hooks about notes and the tree of notes. Any thread may call. */
 @TouchesZeppelin("name what woven code passes on")
 public interface ClusterNotes {
 
-  /** Adds a note to this server's list if the storage has it and the list does not. */
-  void findNote(NoteManager notes, NotebookRepo storage, String noteId) throws IOException;
+  /** Adds a note to this server's list if another server has added it a moment ago. */
+  void findNote(String noteId);
 
   /** False while something runs in this server's copy of the note. */
   boolean mayReload(String noteId);
@@ -21,61 +20,44 @@ public interface ClusterNotes {
   boolean isListed(String noteId);
 
   /**
-   * Called before the calling thread changes the tree of notes. Calls can be nested.
-   *
-   * @param method name of the method of {@code NoteManager} or {@code Notebook} that is about to
-   *     run
-   * @param arguments null for a method of {@code Notebook}, which calls methods of {@code
-   *     NoteManager}
-   * @return true if {@link #treeChangeEnds} must be called afterwards
-   * @throws IOException if the tree cannot be changed now
+   * True while the calling thread updates Zeppelin's memory for the module. Zeppelin then runs its
+   * own code, instead of the methods below. Their exceptions have messages for the user.
    */
-  boolean treeChangeBegins(String method, Object[] arguments) throws IOException;
+  boolean isFollowing();
 
-  /**
-   * Called when the calling thread has finished a change of the tree.
-   *
-   * @param arguments null for a method of {@code Notebook}
-   * @param failure why the change is incomplete; null when it is complete
-   */
-  void treeChangeEnds(String method, Object[] arguments, Throwable failure);
+  /** Called before Zeppelin writes to its storage. Returns true if it must not. */
+  boolean skipsStorage();
 
-  /**
-   * Moves a folder of notes, instead of Zeppelin.
-   *
-   * @throws IOException if the folder was not moved; the message is for the user
-   */
+  void addNote(Note note, AuthenticationInfo subject) throws IOException;
+
+  void saveNote(Note note, AuthenticationInfo subject) throws IOException;
+
+  /** Called before Zeppelin changes the name of a note in memory. */
+  void rename(Note note, String name) throws IOException;
+
+  void moveNote(String noteId, String path, AuthenticationInfo subject) throws IOException;
+
+  void removeNote(String noteId) throws IOException;
+
   void moveFolder(String from, String to, AuthenticationInfo subject) throws IOException;
 
-  /**
-   * Called before the calling thread saves a note. The path of the note does not change until
-   * {@link #saveEnds}.
-   *
-   * @return true if {@link #saveEnds} must be called afterwards
-   * @throws IOException if the note cannot be saved; the message is for the user
-   */
-  boolean saveBegins(Note note, AuthenticationInfo subject) throws IOException;
+  /** Moves all notes out of the trash. */
+  void restoreAll(AuthenticationInfo subject) throws IOException;
 
-  /**
-   * Called when the calling thread has saved the note or failed to save it.
-   *
-   * @param completed false if it failed
-   * @throws IOException if the note was not saved after all; the message is for the user
-   */
-  void saveEnds(Note note, boolean completed) throws IOException;
+  /** Returns the result of {@code NoteManager.removeFolder}. */
+  List<?> removeFolder(String folder, AuthenticationInfo subject) throws IOException;
 
-  /**
-   * Called before the calling thread moves or removes notes in the storage.
-   *
-   * @throws IOException if other servers may be changing the tree
-   */
-  void requireTree() throws IOException;
 
-  /**
-   * True while the calling thread repeats a change of another server. The storage already contains
-   * that change.
-   */
-  boolean storageIsAhead();
+
+
+
+
+
+
+
+
+
+
 
   /**
    * Called before a note is written to the storage.

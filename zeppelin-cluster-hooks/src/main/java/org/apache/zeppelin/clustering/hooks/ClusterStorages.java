@@ -40,6 +40,9 @@ public interface ClusterStorages {
    */
   void opened(List<NotebookRepo> storages);
 
+  /** Returns the path under which the storage has a note, which can be a former one. */
+  String place(String noteId, String notePath) throws IOException;
+
   /**
    * Writes the file of a note, unless another server may own the note.
    *

@@ -9,20 +9,8 @@ final class NoteHooks {
   private static final String STRING = "java.lang.String";
   private static final String SUBJECT = "org.apache.zeppelin.user.AuthenticationInfo";
 
-  private static final List<String> ACTIONS =
-      List.of(
-          "createNote",
-          "importNote",
-          "cloneNote",
-          "removeNote",
-          "removeCorruptedNote",
-          "moveNote",
-          "removeFolder",
-          "emptyTrash",
-          "restoreAll",
-          "setNoteRevision");
-  private static final List<String> STEPS =
-      List.of("addNote", "moveNote", "removeNote", "moveFolder", "removeFolder");
+
+
 
   private NoteHooks() {}
 
@@ -91,15 +79,15 @@ final class NoteHooks {
             .method("getStatus", new String[0])
             .advice("SchedulerHooks$Polled"));
     hooks.add(
-        Hook.forPurpose("read a note from the storage that this server does not know")
+        Hook.forPurpose("find a note that another server has just added")
             .in("notebook.NoteManager")
             .methodFrom("getNote", STRING)
-            .advice("NotebookHooks$Find"));
+            .advice("TreeHooks$Find"));
     hooks.add(
-        Hook.forPurpose("read a note from the storage that this server does not know")
+        Hook.forPurpose("find a note that another server has just added")
             .in("notebook.NoteManager")
             .methodFrom("processNote", STRING, "boolean")
-            .advice("NotebookHooks$Find"));
+            .advice("TreeHooks$Find"));
     for (String read : List.of("getNote", "processNote")) {
       hooks.add(
           Hook.forPurpose("do not replace a note in memory while something runs in it")
@@ -108,41 +96,53 @@ final class NoteHooks {
               .advice("NotebookHooks$ReadAgain"));
     }
     hooks.add(
-        Hook.forPurpose("read a note from the storage when one asks whether it is there")
+        Hook.forPurpose("know a note that another server has just added")
             .whereThere()
             .in("notebook.Notebook")
             .method("containsNoteById", STRING)
-            .advice("NotebookHooks$Contains"));
-    for (String action : ACTIONS) {
+            .advice("TreeHooks$Find"));
+    for (String change : List.of("AddNote", "MoveNote", "RemoveNote", "RemoveFolder")) {
+      String method = Character.toLowerCase(change.charAt(0)) + change.substring(1);
       hooks.add(
-          Hook.forPurpose("change the tree of notes one at a time (" + action + ")")
-              .in("notebook.Notebook")
-              .method(action)
-              .advice("NotebookHooks$Action"));
-    }
-    for (String step : STEPS) {
-      hooks.add(
-          Hook.forPurpose("tell the other servers what was done in the tree (" + step + ")")
+          Hook.forPurpose("commit a change of the tree of notes (" + method + ")")
               .in("notebook.NoteManager")
-              .method(step)
-              .advice("NotebookHooks$Step"));
+              .method(method)
+              .advice("TreeHooks$" + change));
+    }
+    hooks.add(
+        Hook.forPurpose("commit the new name of a note")
+            .in("notebook.Note")
+            .method("setName", STRING)
+            .advice("TreeHooks$Rename"));
+    hooks.add(
+        Hook.forPurpose("restore all notes in one change")
+            .in("notebook.Notebook")
+            .method("restoreAll", SUBJECT)
+            .advice("TreeHooks$RestoreAll"));
+    for (String filter : List.of("Function", "Predicate")) {
+      hooks.add(
+          Hook.forPurpose("list paths and permissions of one moment (" + filter + ")")
+              .whereThere()
+              .in("notebook.Notebook")
+              .method("getNotesInfo", "java.util.function." + filter)
+              .advice("TreeHooks$ListNotes"));
     }
     hooks.add(
         Hook.forPurpose("keep the notes of a folder when another one gets its path")
             .in("notebook.Notebook")
             .method("moveFolder", STRING, STRING, SUBJECT)
-            .advice("NotebookHooks$MoveFolder"));
+            .advice("TreeHooks$MoveFolder"));
     hooks.add(
         Hook.forPurpose("remove a folder before the permissions of its notes")
             .whereThere()
             .in("notebook.NoteManager")
             .method("getNoteInfoRecursively", STRING)
-            .advice("FolderHooks$Doomed"));
+            .advice("TreeHooks$Doomed"));
     hooks.add(
         Hook.forPurpose("save a note at its present path")
             .in("notebook.NoteManager")
             .method("saveNote", "org.apache.zeppelin.notebook.Note", SUBJECT)
-            .advice("NotebookHooks$SaveNote"));
+            .advice("TreeHooks$SaveNote"));
     hooks.add(
         Hook.forPurpose("restart no interpreter for all users when a note is removed")
             .in("interpreter.InterpreterSettingManager")
@@ -162,11 +162,7 @@ final class NoteHooks {
             .in("notebook.NoteManager$Folder")
             .method(Hook.CONSTRUCTOR)
             .advice("NotebookHooks$InFolder"));
-    hooks.add(
-        Hook.forPurpose("find the trash that others emptied")
-            .in("notebook.NoteManager")
-            .method("getTrashFolder", new String[0])
-            .advice("NotebookHooks$Trash"));
+    
     hooks.add(
         Hook.forPurpose("let nobody but its owner write a note")
             .in("notebook.repo.NotebookRepoSync")
@@ -183,14 +179,11 @@ final class NoteHooks {
             .in("notebook.NoteManager$NoteCache$LRUCache")
             .method("removeEldestEntry", "java.util.Map$Entry")
             .advice("StorageHooks$Evict"));
-    for (String method : List.of("move", "remove")) {
-      hooks.add(
-          Hook.forPurpose("leave the storage alone where it has it already (" + method + ")")
-              .in("notebook.repo.NotebookRepoSync")
-              .method(method)
-              .returning("void")
-              .advice("NotebookHooks$Store"));
-    }
+    hooks.add(
+        Hook.forPurpose("leave the file of a removed note to its owner")
+            .in("notebook.repo.NotebookRepoSync")
+            .method("remove", STRING, STRING, SUBJECT)
+            .advice("TreeHooks$RemoveFile"));
   }
 
   private static void jobs(List<Hook> hooks) {

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,21 +35,7 @@ final class NotebookHooks {
     }
   }
 
-  static final class Find {
-    private Find() {}
 
-    @Advice.OnMethodEnter
-    static void enter(
-        @Advice.This NoteManager notes,
-        @Advice.FieldValue("notebookRepo") NotebookRepo storage,
-        @Advice.Argument(0) String noteId)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        cluster.notes().findNote(notes, storage, noteId);
-      }
-    }
-  }
 
   /**
    * A run saves the copy of the note with which it began. If a user has reloaded the note
@@ -70,28 +55,7 @@ final class NotebookHooks {
     }
   }
 
-  static final class Contains {
-    private Contains() {}
 
-    /**
-     * Zeppelin's method declares no exception. After a failure, the answer "no such note" could be
-     * wrong.
-     */
-    @Advice.OnMethodEnter
-    static void enter(
-        @Advice.FieldValue("noteManager") NoteManager notes,
-        @Advice.FieldValue("notebookRepo") NotebookRepo storage,
-        @Advice.Argument(0) String noteId) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        try {
-          cluster.notes().findNote(notes, storage, noteId);
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
-    }
-  }
 
   /** Zeppelin resets the status of waiting paragraphs, and the user of all paragraphs. */
   static final class Read {
@@ -235,88 +199,13 @@ final class NotebookHooks {
     }
   }
 
-  /** An action of a user, which changes the tree of notes in one or more steps. */
-  static final class Action {
-    private Action() {}
 
-    @Advice.OnMethodEnter
-    static boolean enter(@Advice.Origin("#m") String method) throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.notes().treeChangeBegins(method, null);
-    }
 
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter boolean begun, @Advice.Origin("#m") String method) {
-      if (begun) {
-        ClusterHooks.cluster().notes().treeChangeEnds(method, null, null);
-      }
-    }
-  }
 
-  static final class MoveFolder {
-    private MoveFolder() {}
 
-    /** If the new path exists, Zeppelin deletes the notes of the folder there. */
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.Argument(0) String from,
-        @Advice.Argument(1) String to,
-        @Advice.Argument(2) AuthenticationInfo subject)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null) {
-        return false;
-      }
-      cluster.notes().moveFolder(from, to, subject);
-      return true;
-    }
-  }
 
-  /** A change by {@code NoteManager}, which may be part of an action of {@code Notebook}. */
-  static final class Step {
-    private Step() {}
 
-    @Advice.OnMethodEnter
-    static boolean enter(
-        @Advice.Origin("#m") String method, @Advice.AllArguments Object[] arguments)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.notes().treeChangeBegins(method, arguments);
-    }
 
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(
-        @Advice.Enter boolean begun,
-        @Advice.Origin("#m") String method,
-        @Advice.AllArguments Object[] arguments,
-        @Advice.Thrown Throwable thrown) {
-      if (begun) {
-        ClusterHooks.cluster().notes().treeChangeEnds(method, arguments, thrown);
-      }
-    }
-  }
-
-  /** Zeppelin saves a note at the path in memory, which another server may change. */
-  static final class SaveNote {
-    private SaveNote() {}
-
-    @Advice.OnMethodEnter
-    static boolean enter(
-        @Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.notes().saveBegins(note, subject);
-    }
-
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(
-        @Advice.Enter boolean begun, @Advice.Argument(0) Note note, @Advice.Thrown Throwable thrown)
-        throws IOException {
-      if (begun) {
-        ClusterHooks.cluster().notes().saveEnds(note, thrown == null);
-      }
-    }
-  }
 
   static final class Listed {
     private Listed() {}
@@ -344,21 +233,7 @@ final class NotebookHooks {
     }
   }
 
-  /**
-   * After the trash was emptied, Zeppelin keeps a reference to the old trash folder. It then
-   * restores no notes from the new one until the list of notes is reloaded (0.10.0 to 0.12.1).
-   */
-  static final class Trash {
-    private Trash() {}
 
-    @Advice.OnMethodExit
-    static void exit(
-        @Advice.This NoteManager notes, @Advice.Return(readOnly = false) NoteManager.Folder trash) {
-      if (ClusterHooks.cluster() != null) {
-        trash = notes.getOrCreateFolder("/" + NoteManager.TRASH_FOLDER);
-      }
-    }
-  }
 
   static final class Save {
     private Save() {}
@@ -369,7 +244,7 @@ final class NotebookHooks {
       if (cluster == null) {
         return false;
       }
-      if (cluster.notes().storageIsAhead()) {
+      if (cluster.notes().skipsStorage()) {
         return true;
       }
       cluster.notes().requireOwned(note.getId());
@@ -387,20 +262,5 @@ final class NotebookHooks {
     }
   }
 
-  static final class Store {
-    private Store() {}
 
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter() throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null) {
-        return false;
-      }
-      if (cluster.notes().storageIsAhead()) {
-        return true;
-      }
-      cluster.notes().requireTree();
-      return false;
-    }
-  }
 }

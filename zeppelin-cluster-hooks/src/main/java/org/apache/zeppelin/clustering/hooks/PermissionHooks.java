@@ -214,14 +214,9 @@ final class PermissionHooks {
     private Reload() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter() throws IOException {
-      ClusterAccess access = ClusterHooks.access();
-      if (access == null) {
-        return false;
-      }
-      access.rereadNotes();
-      return true;
-    }
+    static boolean enter() {
+ return ClusterHooks.access() != null;
+ }
   }
 
   /** New notes may have been added to the storage, outside of Zeppelin. */
@@ -237,24 +232,5 @@ final class PermissionHooks {
     }
   }
 
-  /**
-   * Zeppelin does not delete the permissions and schedules of notes that are removed with their
-   * folder.
-   */
-  static final class RemoveFolder {
-    private RemoveFolder() {}
 
-    @Advice.OnMethodEnter
-    static Object enter(@Advice.Argument(0) String folder) {
-      ClusterAccess access = ClusterHooks.access();
-      return access == null ? null : access.notesIn(folder);
-    }
-
-    @Advice.OnMethodExit
-    static void exit(@Advice.Enter Object notes) {
-      if (notes != null) {
-        ClusterHooks.access().folderRemoved(notes);
-      }
-    }
-  }
 }

@@ -54,11 +54,13 @@ final class SharedStateHooks {
             .in("notebook.repo.GitNotebookRepo")
             .method("checkpoint", STRING, STRING, STRING, subject)
             .advice("StorageHooks$Checkpoint"));
-    hooks.add(
-        Hook.forPurpose("commit to a Git storage one at a time")
-            .in(both)
-            .method("checkpoint", STRING, STRING, STRING, subject)
-            .advice("NotebookHooks$Action"));
+    for (String method : List.of("get", "revisionHistory", "setNoteRevision", "checkpoint")) {
+      hooks.add(
+          Hook.forPurpose("find a file that has not followed its note yet (" + method + ")")
+              .in(both)
+              .methodFrom(method, STRING, STRING)
+              .advice("StorageHooks$Place"));
+    }
     hooks.add(
         Hook.forPurpose("give a note the id under which it is stored")
             .in(both)

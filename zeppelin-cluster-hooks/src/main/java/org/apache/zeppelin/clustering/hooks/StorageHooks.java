@@ -87,6 +87,30 @@ final class StorageHooks {
     }
   }
 
+  static final class Place {
+    private Place() {}
+
+    @Advice.OnMethodEnter
+    static String enter(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(value = 1, readOnly = false) String notePath)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      String listed = notePath;
+      if (cluster != null) {
+        notePath = cluster.storages().place(noteId, notePath);
+      }
+      return listed;
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter String listed, @Advice.Return Object result) {
+      if (result instanceof Note && ClusterHooks.cluster() != null) {
+        ((Note) result).setPath(listed);
+      }
+    }
+  }
+
   static final class Identity {
     private Identity() {}
 
@@ -160,7 +184,7 @@ final class StorageHooks {
   static final class Checkpoint {
     private Checkpoint() {}
 
-    /** Zeppelin would compare all files that were changed, while no server can add a note. */
+    /** Zeppelin would compare all files that were changed, and commit those of other servers. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static NotebookRepoWithVersionControl.Revision enter(
         @Advice.This NotebookRepo storage,

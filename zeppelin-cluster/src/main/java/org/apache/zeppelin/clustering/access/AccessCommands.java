@@ -45,16 +45,7 @@ final class AccessCommands {
         Keys.permission(noteId), version, EntryValue.permission(permission.entry()));
   }
 
-  /**
-   * Deletes the permissions of removed notes. A note without permissions is denied to everybody.
-   */
-  static List<Command> gone(List<String> noteIds) {
-    List<Command> commands = new ArrayList<>();
-    for (String noteId : noteIds) {
-      commands.add(EntryCommands.remove(Keys.permission(noteId)));
-    }
-    return commands;
-  }
+
 
   /**
    * Stores the credentials of a user.

@@ -37,8 +37,7 @@ public final class PermissionImport {
   }
 
   /**
-   * Commits the permissions that Zeppelin had without the cluster. Call this while no other notes
-   * are created.
+   * Commits the permissions that Zeppelin had without the cluster.
    *
    * @param noteIds all notes
    * @param before returns the permissions that Zeppelin had for a note

@@ -8,17 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
@@ -38,13 +41,13 @@ import org.slf4j.LoggerFactory;
 public final class Permissions {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Permissions.class);
-  private static final int BATCH = 200;
+
   private static final long FIRST_SESSION_MILLIS = 4_000;
 
   private final Metadata metadata;
   private final Servers servers;
   private final NoteOwners owners;
-  private final RetryingWriter retryingWriter;
+
   private final Consumer<String> changed;
   private final ThreadLocal<Listing> listing = new ThreadLocal<>();
 
@@ -56,13 +59,13 @@ public final class Permissions {
       Metadata metadata,
       Servers servers,
       NoteOwners owners,
-      RetryingWriter retryingWriter,
+      
       Consumer<String> changed) {
     this.changed = changed;
     this.metadata = metadata;
     this.servers = servers;
     this.owners = owners;
-    this.retryingWriter = retryingWriter;
+    
   }
 
   /**
@@ -133,6 +136,37 @@ public final class Permissions {
   public void endListing() {
     if (--listing.get().depth == 0) {
       listing.remove();
+    }
+  }
+
+  /**
+   * Passes id and path of the notes that a user may see, in the order of the paths. Paths and
+   * permissions are those of one log index.
+   *
+   * @param allowed decides by the permissions of the note alone; asked once for equal permissions
+   * @throws IOException if this server cannot read the permissions; the message is for the user
+   */
+  public void forEachAllowed(Predicate<String> allowed, BiConsumer<String, String> note)
+      throws IOException {
+    beginListing();
+    Listing all = listing.get();
+    try {
+      MetadataView view = all.hold();
+      Map<PermissionEntry, Boolean> decided = new HashMap<>();
+      view.notes()
+          .forEachStored(
+              (noteId, path) -> {
+                Function<Entry, Boolean> decide =
+                    entry ->
+                        decided.computeIfAbsent(
+                            entry.getValue().getPermission(), same -> allowed.test(noteId));
+                if (view.read(Keys.permission(noteId), decide).orElse(false)) {
+                  note.accept(noteId, path);
+                }
+              });
+    } finally {
+      all.held = false;
+      endListing();
     }
   }
 
@@ -223,13 +257,7 @@ public final class Permissions {
     return new IOException("The note's permissions were not changed: " + why);
   }
 
-  /** Deletes the permissions of removed notes, and retries until there is a majority. */
-  public void gone(List<String> noteIds) {
-    for (int from = 0; from < noteIds.size(); from += BATCH) {
-      List<String> batch = noteIds.subList(from, Math.min(noteIds.size(), from + BATCH));
-      retryingWriter.commit(Keys.permission(batch.get(0)), AccessCommands.gone(batch));
-    }
-  }
+
 
   /** Computes the new permissions from the committed ones. */
   @FunctionalInterface
@@ -245,6 +273,7 @@ public final class Permissions {
     private final Map<String, Optional<Permission>> seen = new HashMap<>();
     private MetadataView view;
     private int depth;
+ private boolean held;
 
     private void look() {
       if (view == null) {
@@ -254,13 +283,24 @@ public final class Permissions {
       }
     }
 
-    private Optional<Permission> of(String noteId) {
-      look();
+    /** Stays at the present state. */
+    private MetadataView hold() {
+      follow();
+      held = true;
+      return view;
+    }
+
+    private void follow() {
       MetadataView present = metadata.local();
-      if (present.index() != view.index()) {
+      if (!held && present.index() != view.index()) {
         view = present;
         seen.clear();
       }
+    }
+
+    private Optional<Permission> of(String noteId) {
+      look();
+      follow();
       return seen.computeIfAbsent(noteId, id -> view.read(Keys.permission(id), Permissions::read));
     }
   }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +9,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -139,20 +137,7 @@ public final class CronCoordinator implements AutoCloseable {
     schedules.publish(noteId, cron);
   }
 
-  /**
-   * Ends the firings of a note that this server has removed.
-   *
-   * @param scheduled whether the note had a schedule, which then ends on all servers
-   */
-  public void removed(String noteId, boolean scheduled) {
-    if (scheduled) {
-      schedules.publishAsync(noteId, null);
-    }
-    if (metadata.local().get(Keys.firing(noteId)).isPresent()) {
-      retryingWriter.commit(
-          Keys.firing(noteId), List.of(EntryCommands.remove(Keys.firing(noteId))));
-    }
-  }
+
 
   FiringQueue of(String noteId) {
     if (!notes.containsKey(noteId)) {

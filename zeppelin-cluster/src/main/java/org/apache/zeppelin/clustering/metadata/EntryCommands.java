@@ -9,6 +9,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RequireSessionCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 
 /** Creates the commands that change entries. Version 0 means that the key has no entry. */
 public final class EntryCommands {
@@ -53,6 +55,21 @@ public final class EntryCommands {
   /** Deletes this version of the entry. */
   public static Command remove(String key, long version) {
     return Command.compareAndSet(new CompareAndSetCommand(key, version));
+  }
+
+  /** Keeps a new note in the tree. Commit this with its first save. Needs format 4. */
+  public static Command stored(String noteId) {
+    return Command.tree(new TreeCommand(TreeStep.STORED, noteId));
+  }
+
+  /**
+   * Gives a note the path at which a storage has it, unless this version of its path has changed.
+   * Needs format 4.
+   *
+   * @param path null if the storage lacks the note
+   */
+  public static Command found(String noteId, long version, String path) {
+    return Command.tree(new TreeCommand(TreeStep.FOUND, noteId).setPath(path).setVersion(version));
   }
 
   /** Deletes the entry in any version, if there is one. */

@@ -13,15 +13,21 @@ package org.apache.zeppelin.clustering.metadata;
  *       client/} and {@code helium/}, further fields of processes and logins</td></tr>
  *   <tr><td>3</td><td>notes on the disks of the servers: the command that requires an entry, the
  *       values of {@code content/}, {@code path/} and {@code store/}</td></tr>
+ *   <tr><td>4</td><td>2 with the tree of notes: its command, the command that requires an entry,
+ *       the keys {@code path/}, {@code draft/} and {@code file/}</td></tr>
+ *   <tr><td>5</td><td>3 and 4 together</td></tr>
  * </table>
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 3;
+  public static final int UNDERSTOOD = 5;
 
   /** The first format that has notes on the disks of the servers. */
   public static final int OWN_NOTES = 3;
+
+  /** The first format with commands for the tree of notes, and the last for a shared storage. */
+  public static final int TREE = 4;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");
@@ -35,6 +41,17 @@ public final class Format {
   public Format(int number, String release) {
     this.number = number;
     this.release = release;
+  }
+
+  /** Returns whether a cluster with this format keeps its notes on the disks of the servers. */
+  public static boolean hasOwnNotes(int format) {
+    return format >= OWN_NOTES && format != TREE;
+  }
+
+  /** Returns the highest format that two servers both support. */
+  public static int common(int one, int other) {
+    int lower = Math.min(one, other);
+    return lower == OWN_NOTES && Math.max(one, other) == TREE ? OWN_NOTES - 1 : lower;
   }
 
   public int number() {
@@ -53,7 +70,7 @@ public final class Format {
    *     release to install
    */
   public void require(int understood) {
-    if (number > understood) {
+    if (common(number, understood) != number) {
       throw new MetadataException(
           "The metadata of the cluster has format "
               + number

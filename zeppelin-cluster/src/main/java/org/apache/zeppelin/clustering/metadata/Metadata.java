@@ -49,6 +49,12 @@ public interface Metadata {
    */
   CompletableFuture<List<Entry>> list(String prefix);
 
+  /** Returns a state with everything that was committed before this call. Blocks. */
+  default MetadataView latest() {
+    Blocking.await(get(""));
+    return local();
+  }
+
   /**
    * Commits the commands atomically and exactly once, even if the request is retried internally.
    *

@@ -36,6 +36,9 @@ public interface MetadataView {
    */
   Map<String, Long> versions(String prefix);
 
+  /** The tree of notes, which follows from the entries. */
+  NoteTree notes();
+
   /** Number of interpreter processes that the server manages. */
   int processes(String manager);
 

@@ -7,21 +7,21 @@ import java.util.List;
 /** The notes in this server's Zeppelin. Any thread may call. */
 public interface LocalNotes {
 
-  /** True if the note exists. May search the storage. */
+  /** True if the note exists. Asks the leader if the list of notes lacks it. */
   boolean exists(String noteId) throws IOException;
 
   /** True if this server's list of notes has the note. Does not block. */
   boolean listed(String noteId);
 
-  /** Waits for a limited time until the list of notes has followed the log up to the index. */
+  /**
+   * Returns when the list of notes has followed the log up to the index.
+   *
+   * @throws org.apache.zeppelin.clustering.metadata.MetadataException if that takes too long
+   */
   void followed(long index);
 
-  /**
-   * Reads the note from the storage again, because another server may have changed it.
-   *
-   * @param index log index at which this server claimed the note
-   */
-  void reload(String noteId, long index) throws IOException;
+  /** Reads the note from the storage again, because another server may have changed it. */
+  void reload(String noteId) throws IOException;
 
   /** Sets the path of the note in memory to the path in the list of notes. */
   void place(String noteId) throws IOException;

@@ -3,13 +3,19 @@ package org.apache.zeppelin.clustering.notes;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -33,6 +39,15 @@ public final class NoteClaimer {
   private final NoteWriter writer;
   private final NoteReleaser releaser;
   private final Executor executor;
+
+  /** Notes that are claimed for {@link #whileUnused}, each with the end of that call. */
+  private final Map<String, CompletableFuture<Void>> borrowed = new ConcurrentHashMap<>();
+
+  /** Reads or writes the stored form of notes that no server has open. */
+  @FunctionalInterface
+  public interface UnusedAction {
+    void run(List<String> noteIds) throws IOException;
+  }
 
   /**
    * @param executor runs tasks that can take long after a note was claimed
@@ -64,8 +79,13 @@ public final class NoteClaimer {
    * @throws IOException if the note cannot be read; this server then releases it
    */
   Owner claim(String noteId, Optional<Entry> seen) throws IOException {
-    synchronized (claims.monitor(noteId)) {
-      return claimLocked(noteId, seen);
+    while (true) {
+      Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
+      synchronized (claims.monitor(noteId)) {
+        if (!borrowed.containsKey(noteId)) {
+          return claimLocked(noteId, seen);
+        }
+      }
     }
   }
 
@@ -118,7 +138,12 @@ public final class NoteClaimer {
     claims.beginTaking(noteId);
     try {
       excludeFormerOwners(claim);
-      notes.reload(noteId, claim.version());
+      notes.followed(claim.version());
+      if (!notes.listed(noteId)) {
+        // The note was removed meanwhile, which Zeppelin reports.
+        return Owner.here();
+      }
+      notes.reload(noteId);
       claims.put(noteId, claim);
       read = true;
     } finally {
@@ -165,39 +190,66 @@ public final class NoteClaimer {
   }
 
   /**
-   * Runs an action on the stored text of a note that no server has open. Servers that need the note
-   * meanwhile have to wait.
+   * Claims those of the notes that no server has open, in one request, and runs an action on them.
+   * Servers that need one of the notes meanwhile have to wait.
    *
-   * @return false if a server has the note open, and the action did not run
+   * @return the notes for which the action has run
    * @throws IOException if this server cannot claim notes now, or if the action fails
    */
-  public boolean whileUnused(String noteId, OwnerAction action) throws IOException {
-    synchronized (claims.monitor(noteId)) {
-      try {
-        String session = servers.requireSession();
-        Result result = commitClaim(noteId, session, 0);
-        Optional<Entry> present = Optional.ofNullable(result.getCurrent());
-        if (!claims.keeps(noteId)
-            && OwnerDecision.of(present, servers.id()) == OwnerDecision.CLAIM_OVER) {
-          result = commitClaim(noteId, session, EntryCommands.version(present));
+  public List<String> whileUnused(Collection<String> noteIds, UnusedAction action)
+      throws IOException {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    List<String> notes = new ArrayList<>();
+    for (String noteId : noteIds) {
+      synchronized (claims.monitor(noteId)) {
+        if (!claims.keeps(noteId) && borrowed.putIfAbsent(noteId, end) == null) {
+          notes.add(noteId);
         }
-        if (result.getCode() == ResultCode.CONFLICT) {
-          return false;
-        }
-        if (result.getCode() != ResultCode.OK) {
-          throw new IOException("The note cannot be changed now: " + result.getMessage());
-        }
-        NoteClaims.Claim claim = new NoteClaims.Claim(session, result.getIndex());
-        try {
-          excludeFormerOwners(claim);
-          writer.whileCopying(noteId, claim, action);
-        } finally {
-          releaser.giveBack(noteId, claim);
-        }
-        return true;
-      } catch (MetadataException e) {
-        throw new IOException("The note cannot be changed now: " + e.getMessage(), e);
       }
+    }
+    try {
+      Optional<NoteClaims.Claim> claim = claimUnused(notes);
+      if (claim.isPresent()) {
+        try {
+          excludeFormerOwners(claim.get());
+          writer.whileCopying(notes, claim.get(), () -> action.run(notes));
+        } finally {
+          releaser.giveBack(notes, claim.get());
+        }
+      }
+      return notes;
+    } catch (MetadataException e) {
+      throw new IOException("The notes cannot be changed now: " + e.getMessage(), e);
+    } finally {
+      noteIds.forEach(noteId -> borrowed.remove(noteId, end));
+      end.complete(null);
+    }
+  }
+
+  /** Takes the notes of other servers out of the list, and claims the rest. */
+  private Optional<NoteClaims.Claim> claimUnused(List<String> notes) throws IOException {
+    while (true) {
+      String session = servers.requireSession();
+      MetadataView view = metadata.local();
+      notes.removeIf(
+          id -> OwnerDecision.of(view.get(Keys.note(id)), servers.id()) == OwnerDecision.FORWARD);
+      if (notes.isEmpty()) {
+        return Optional.empty();
+      }
+      List<Command> commands = new ArrayList<>();
+      for (String noteId : notes) {
+        long version = EntryCommands.version(view.get(Keys.note(noteId)));
+        commands.addAll(NoteCommands.claim(noteId, servers.id(), session, version));
+      }
+      fence.admit(session);
+      Result result = Blocking.await(metadata.commit(commands));
+      if (result.getCode() == ResultCode.OK) {
+        return Optional.of(new NoteClaims.Claim(session, result.getIndex()));
+      }
+      if (result.getCode() != ResultCode.CONFLICT) {
+        throw new MetadataException(result.getMessage());
+      }
+      Blocking.await(metadata.applied(result.getIndex()));
     }
   }
 }

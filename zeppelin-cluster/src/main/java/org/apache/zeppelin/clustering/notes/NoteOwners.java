@@ -11,7 +11,6 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -114,14 +113,7 @@ public final class NoteOwners implements AutoCloseable {
         .map(entry -> entry.getValue().getNote().getOwner());
   }
 
-  /**
-   * True if the note was removed from the disks of the servers. It can still be on the list of
-   * notes for a moment. Always false with a shared storage.
-   */
-  boolean isRemoved(String noteId) {
-    MetadataView view = metadata.local();
-    return view.get(Keys.NOTE_STORE).isPresent() && view.get(Keys.path(noteId)).isEmpty();
-  }
+
 
   /**
    * Returns the other server that owns the note. Empty if this server owns it, or if the note does

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.notes;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +12,9 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,6 +133,21 @@ public final class NoteReleaser {
   public void releaseNew(String noteId) {
     release(noteId);
     retryingWriter.commit(Keys.note(noteId), List.of(EntryCommands.remove(Keys.note(noteId))));
+  }
+
+  /** Deletes the entries of a claim on several notes. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles each outcome.
+  void giveBack(List<String> noteIds, NoteClaims.Claim claim) {
+    List<Command> commands = new ArrayList<>();
+    noteIds.forEach(noteId -> commands.addAll(NoteCommands.release(noteId, claim.version())));
+    metadata
+        .commit(commands)
+        .whenComplete(
+            (result, failure) -> {
+              if (failure != null || result.getCode() != ResultCode.OK) {
+                noteIds.forEach(noteId -> giveBack(noteId, claim));
+              }
+            });
   }
 
   /** Deletes the entry of a claim that this server does not use any more. Does not block. */

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.notes;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
@@ -25,22 +26,20 @@ final class NoteRpc implements NoteCalls {
   private final String self;
   private final NoteOwners owners;
   private final NoteUses uses;
-  private final PathLocks paths;
-  private final long waitMillis;
+  private final BooleanSupplier ownStorage;
   private final RemoteBrowsers remoteBrowsers;
   private final BrowserInbox inbox;
   private final Reopener reopener;
   private final RestCalls rest;
 
   /**
-   * @param waitMillis longest wait for a write to complete
+   * @param ownStorage whether the servers keep the notes on their own disks
    */
   NoteRpc(
       String self,
       NoteOwners owners,
       NoteUses uses,
-      PathLocks paths,
-      long waitMillis,
+      BooleanSupplier ownStorage,
       RemoteBrowsers remoteBrowsers,
       BrowserInbox inbox,
       Reopener reopener,
@@ -48,8 +47,7 @@ final class NoteRpc implements NoteCalls {
     this.self = self;
     this.owners = owners;
     this.uses = uses;
-    this.paths = paths;
-    this.waitMillis = waitMillis;
+    this.ownStorage = ownStorage;
     this.remoteBrowsers = remoteBrowsers;
     this.inbox = inbox;
     this.reopener = reopener;
@@ -139,10 +137,11 @@ final class NoteRpc implements NoteCalls {
     }
   }
 
+  /** A server of an earlier release must not move a file that this server may be writing. */
   @Override
   public void lockPaths(long treeLock, List<String> noteIds) throws UnavailableException {
-    if (!paths.lock(treeLock, noteIds, waitMillis)) {
-      throw new UnavailableException(self + " is still saving one of the notes");
+    if (!ownStorage.getAsBoolean()) {
+      throw new UnavailableException(self + " lets its notes move when all servers are upgraded");
     }
   }
 

@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.notes;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,10 @@ public final class NoteWriter {
   private final Map<String, NoteClaims.Claim> copying = new ConcurrentHashMap<>();
 
   private final StorageFence fence;
-  private final PathLocks paths;
+  
+  /** The writes in progress. */
+  private final NoteUses writes;
+
   private final BiConsumer<String, String> refused;
   private final long waitMillis;
 
@@ -36,12 +41,10 @@ public final class NoteWriter {
   NoteWriter(
       NoteClaims claims,
       StorageFence fence,
-      PathLocks paths,
-      BiConsumer<String, String> refused,
-      long waitMillis) {
+      BiConsumer<String, String> refused, long waitMillis, LongSupplier nanoTicker) {
     this.claims = claims;
     this.fence = fence;
-    this.paths = paths;
+    this.writes = new NoteUses(nanoTicker);
     this.refused = refused;
     this.waitMillis = waitMillis;
   }
@@ -69,7 +72,9 @@ public final class NoteWriter {
    * @throws IOException if the note was not saved, with a message for the user
    */
   public void write(String noteId, Write write) throws IOException {
-    paths.enter(noteId);
+    if (!writes.enter(noteId)) {
+ throw notSaved(noteId, "this server no longer owns it");
+}
     try {
       NoteClaims.Claim claim =
           claims
@@ -78,7 +83,7 @@ public final class NoteWriter {
               .orElseThrow(() -> notSaved(noteId, "this server no longer owns it"));
       write.run(claim.session(), claim.version());
     } finally {
-      paths.exit(noteId);
+      writes.exit(noteId);
     }
   }
 
@@ -130,13 +135,14 @@ public final class NoteWriter {
             + ". Reload the page to see what is saved, then repeat your last change");
   }
 
-  /** Allows the action to write a note that is not open. */
-  void whileCopying(String noteId, NoteClaims.Claim claim, OwnerAction action) throws IOException {
-    copying.put(noteId, claim);
+  /** Allows the action to write notes that are not open. */
+  void whileCopying(Collection<String> noteIds, NoteClaims.Claim claim, OwnerAction action)
+      throws IOException {
+    noteIds.forEach(noteId -> copying.put(noteId, claim));
     try {
       action.run();
     } finally {
-      copying.remove(noteId);
+      noteIds.forEach(copying::remove);
     }
   }
 
@@ -148,7 +154,12 @@ public final class NoteWriter {
    */
   Optional<NoteClaims.Claim> end(String noteId) {
     Optional<NoteClaims.Claim> claim = claims.remove(noteId);
-    if (claim.isPresent() && !paths.awaitUnused(noteId, waitMillis)) {
+    if (claim.isEmpty()) {
+      return claim;
+    }
+    boolean written = writes.close(noteId, waitMillis);
+    writes.open(noteId);
+    if (!written) {
       LOGGER.warn("Note not released, it is still being written note={}", noteId);
       claims.putBack(noteId, claim.get());
       return Optional.empty();

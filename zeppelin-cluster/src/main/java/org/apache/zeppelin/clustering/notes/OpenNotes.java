@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -63,7 +64,6 @@ public final class OpenNotes implements AutoCloseable {
 
   /**
    * @param fence fence for the storage of the notes
-   * @param paths this server's locks on the paths of notes
    * @param browserFactory creates remote browsers
    * @param restHandler executes a REST call in this server's Zeppelin
    * @param nanoTicker monotonic clock in nanoseconds
@@ -74,7 +74,7 @@ public final class OpenNotes implements AutoCloseable {
       Peers peers,
       LocalNotes notes,
       StorageFence fence,
-      PathLocks paths,
+      
       RemoteBrowser.Factory browserFactory,
       Function<RestCall, RestAnswer> restHandler,
       RetryingWriter retryingWriter,
@@ -87,7 +87,7 @@ public final class OpenNotes implements AutoCloseable {
     this.executor = DaemonThreads.cached("cluster-open-notes");
     this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
     NoteClaims claims = new NoteClaims(servers::session);
-    this.writer = new NoteWriter(claims, fence, paths, servers::giveUp, settings.handlingMillis());
+    this.writer = new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis(), nanoTicker);
     this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
     this.claimer =
         new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
@@ -109,10 +109,7 @@ public final class OpenNotes implements AutoCloseable {
     OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
     this.requests =
         new UserRequests(
-            notes,
-            uses,
-            claimer,
-            new BrowserForwarder(servers, calls, views, release),
+            notes, uses, new BrowserForwarder(servers, calls, views, release),
             new RestForwarder(calls, peers, settings, release));
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
@@ -147,9 +144,7 @@ public final class OpenNotes implements AutoCloseable {
             servers.id(),
             owners,
             uses,
-            paths,
-            settings.handlingMillis(),
-            remoteBrowsers,
+            () -> Format.hasOwnNotes(metadata.local().format().number()), remoteBrowsers,
             new BrowserInbox(views, visitEnds::repeat),
             reopener,
             restCalls);
@@ -198,7 +193,7 @@ public final class OpenNotes implements AutoCloseable {
     cleanup.run();
   }
 
-  /** Updates the paths of notes in memory after their folder was moved. Does not block. */
+  /** Updates the paths of notes in memory after they were moved. Does not block. */
   public void moved(Collection<String> noteIds) {
     soon(() -> noteIds.stream().filter(owners::owns).forEach(this::place));
   }

@@ -11,8 +11,12 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.wire.TreeChange;
+import org.apache.zeppelin.clustering.notes.wire.TreeChanges;
 import org.apache.zeppelin.clustering.notes.wire.TreeOperation;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -23,7 +27,11 @@ import org.apache.zeppelin.clustering.shaded.thrift.TException;
  * asked to claim the note. So this server puts an empty note into the trash for a moment, and reads
  * from the metadata whether the other server has claimed it.
  */
-final class ProbeNote {
+public final class ProbeNote {
+
+  /** The topic under which releases before format 4 publish changes of the tree of notes. */
+  public static final String TREE_TOPIC = "notes/tree";
+
 
   /** The other server lists all notes. */
   private static final long TIMEOUT_MILLIS = 120_000;
@@ -64,10 +72,11 @@ final class ProbeNote {
     // First, or a server that lists its storage would add the note again.
     Files.deleteIfExists(file);
     List<TreeChange> removal = List.of(new TreeChange(TreeOperation.REMOVE_NOTE, id));
+    byte[] payload = Codec.encode(new TreeChanges(metadata.serverId(), removal));
     Blocking.await(
         metadata.commit(
             List.of(
-                TreeCommands.publish(metadata.serverId(), removal),
+                Command.publish(new PublishCommand().setTopic(TREE_TOPIC).setPayload(payload)),
                 EntryCommands.remove(Keys.note(id)),
                 EntryCommands.remove(Keys.permission(id)))));
     // The other server may have saved the note meanwhile.

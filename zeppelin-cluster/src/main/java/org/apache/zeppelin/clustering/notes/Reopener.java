@@ -189,9 +189,9 @@ final class Reopener implements SessionListener {
 
   /** Returns false if another attempt is needed. */
   private boolean attempt(String noteId, long index) {
-    // In a shared storage, a removed note leaves the list of notes before it loses its owner.
+    // A removed note leaves the tree no later than it loses its owner.
     notes.followed(index);
-    if (!notes.listed(noteId) || owners.isRemoved(noteId)) {
+    if (!notes.listed(noteId)) {
       views.lookingAt(noteId).forEach(view -> view.removed(noteId));
       return true;
     }

@@ -236,14 +236,66 @@ public final class StorageFence {
     }
   }
 
-  /** True while all storages accept files of the session. */
-  boolean accepts(String session) throws IOException {
+  /**
+   * Checks that all storages are there and accept files of the session.
+   *
+   * @throws IOException otherwise, with a message for the user
+   */
+  public void require(String session) throws IOException {
+    admit(session);
+    boolean accepted = true;
     for (Path storage : storages) {
-      if (!mayWrite(session, storage)) {
-        return false;
+      accepted = accepted && mayWrite(session, storage);
+    }
+    if (!accepted || !isConfirmed(session)) {
+      throw new IOException("this server lost its connection to the cluster or to the storage");
+    }
+  }
+
+  /**
+   * Renames or deletes a file, and deletes the folders that become empty. The file is named through
+   * the directory of the session, so this fails when that is gone.
+   *
+   * @param from a file below the storage
+   * @param to empty to delete the file
+   */
+  public void move(String session, Path storage, Path from, Optional<Path> to) throws IOException {
+    Path fenced = directory(storage, session).resolve("../..").resolve(storage.relativize(from));
+    for (int attempt = 1; ; attempt++) {
+      try {
+        if (to.isEmpty()) {
+          Files.delete(fenced);
+        } else {
+          Files.createDirectories(to.get().getParent());
+          rename(session, storage, fenced, to.get());
+        }
+        break;
+      } catch (NoSuchFileException e) {
+        // Another server may have deleted the empty folder.
+        if (attempt == WRITES) {
+          throw e;
+        }
       }
     }
-    return isConfirmed(session);
+    try {
+      for (Path folder = from.getParent(); !folder.equals(storage); folder = folder.getParent()) {
+        if (Files.isSymbolicLink(folder)) {
+          break;
+        }
+        Files.delete(folder);
+      }
+    } catch (IOException e) {
+      LOGGER.trace("Folder is not empty file={}", from, e);
+    }
+  }
+
+  private void rename(String session, Path storage, Path from, Path to) throws IOException {
+    try {
+      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AtomicMoveNotSupportedException e) {
+      tryToWrite(session, storage, to, Files.readAllBytes(from));
+      Files.delete(from);
+    }
   }
 
   /** Checks in the storage whether the session may still write. */

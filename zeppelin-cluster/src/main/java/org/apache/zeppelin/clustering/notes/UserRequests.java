@@ -2,14 +2,8 @@
 package org.apache.zeppelin.clustering.notes;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -22,19 +16,19 @@ public final class UserRequests {
 
   private final LocalNotes notes;
   private final NoteUses uses;
-  private final NoteClaimer claimer;
+  
   private final BrowserForwarder browsers;
   private final RestForwarder rest;
 
   UserRequests(
       LocalNotes notes,
       NoteUses uses,
-      NoteClaimer claimer,
+      
       BrowserForwarder browsers,
       RestForwarder rest) {
     this.notes = notes;
     this.uses = uses;
-    this.claimer = claimer;
+    
     this.browsers = browsers;
     this.rest = rest;
   }
@@ -99,42 +93,9 @@ public final class UserRequests {
     return rest.forward(call);
   }
 
-  /**
-   * Claims a note that the calling thread is about to add. This server keeps the note at least
-   * until the calling thread calls {@link #handled}.
-   *
-   * @param first returns, for a session, further commands to commit with the claim
-   * @param undo called if the claim may be committed, but the note cannot be added
-   * @throws IOException if the note cannot be added, with a message for the user
-   */
-  public void add(
-      ClusterTree tree,
-      String noteId,
-      String path,
-      Function<String, List<Command>> first,
-      Runnable undo)
-      throws IOException {
+  /** Keeps a note that the calling thread adds on this server, until it calls {@link #handled}. */
+  public void adds(String noteId) {
     uses.enterAsThread(noteId);
-    boolean[] claimed = {false};
-    boolean added = false;
-    try {
-      tree.add(
-          path,
-          (session, with) -> {
-            List<Command> commands = new ArrayList<>(with);
-            commands.addAll(first.apply(session));
-            // A request without an answer may have been committed.
-            claimed[0] = true;
-            Result result = claimer.create(noteId, session, commands);
-            claimed[0] = result.getCode() == ResultCode.OK;
-            return result;
-          });
-      added = true;
-    } finally {
-      if (claimed[0] && !added) {
-        undo.run();
-      }
-    }
   }
 
   /** Call this when the calling thread has completed a user's request, or has failed to. */

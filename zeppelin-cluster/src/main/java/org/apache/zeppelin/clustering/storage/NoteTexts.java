@@ -14,9 +14,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentMissingException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -61,18 +58,11 @@ final class NoteTexts {
    * Returns when the text is the committed content of the note.
    *
    * @param claim log index of this server's claim on the note
-   * @param path to be set if the note has none yet; empty to keep a new note out of the tree
+   * @param with commands for the same request, which cannot conflict
    * @throws IOException if it is not certain that the text was saved; the message is a clause
    */
-  void save(String noteId, long claim, Optional<String> path, byte[] text) throws IOException {
-    // A move by another server is known here: a save waits for it (PathLocks).
-    boolean listed = metadata.local().get(Keys.path(noteId)).isPresent();
-    List<Command> with =
-        path.filter(p -> !listed)
-            .map(p -> new PutCommand(Keys.path(noteId), EntryValue.path(new PathEntry(p))))
-            .map(Command::put)
-            .map(List::of)
-            .orElse(List.of());
+  void save(String noteId, long claim, List<Command> with, byte[] text) throws IOException {
+    boolean listed = metadata.local().read(Keys.path(noteId), Entry::getVersion).isPresent();
     if (!listed && recent.get(noteId).filter(former -> former.version() < claim).isPresent()) {
       // A removed note is added again. The segments of its former text may have been deleted.
       recent.remove(noteId);

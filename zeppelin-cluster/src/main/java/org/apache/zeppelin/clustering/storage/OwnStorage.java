@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -163,17 +164,34 @@ public final class OwnStorage implements AutoCloseable {
    * wait for each other share one write.
    *
    * @param claim log index of the claim
-   * @param path of the note, for its first save
    * @param source the object from which the text is made
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
-  public void save(String noteId, long claim, String path, Object source, Text text)
+  public void save(String noteId, long claim, Object source, Text text)
       throws IOException {
     writes.write(
         noteId,
         source,
         () ->
-            unsaved.record(noteId, () -> texts.save(noteId, claim, Optional.of(path), text.get())));
+            unsaved.record(noteId, () -> texts.save(noteId, claim, ofDraft(noteId), text.get())));
+  }
+
+  private List<Command> ofDraft(String noteId) {
+    return metadata.local().notes().draftSession(noteId).isPresent()
+        ? List.of(EntryCommands.stored(noteId))
+        : List.of();
+  }
+
+  /**
+   * Saves a note from another storage, and adds it to the tree in the same request.
+   *
+   * @param claim log index of this server's claim on the note
+   * @param text in UTF-8
+   * @throws IOException if it is not certain that the note was saved; the message is a clause
+   */
+  public void importNote(String noteId, long claim, String path, byte[] text) throws IOException {
+    texts.save(noteId, claim, List.of(EntryCommands.found(noteId, 0, path)), text);
+    texts.forget(noteId);
   }
 
   /** State of the notes on the disk of this server. Returns at once. */
@@ -274,7 +292,7 @@ public final class OwnStorage implements AutoCloseable {
 
   /**
    * Adds a revision from another storage to a new note. The note is not in the tree of notes before
-   * it is {@link #save saved}.
+   * it is {@link #importNote imported}.
    *
    * @param claim log index of this server's claim on the note
    * @param name id, message and time of the revision
@@ -287,7 +305,7 @@ public final class OwnStorage implements AutoCloseable {
         noteId,
         name,
         () -> {
-          texts.save(noteId, claim, Optional.empty(), text);
+          texts.save(noteId, claim, List.of(), text);
           revisions.add(noteId, claim, name);
         });
   }
@@ -307,27 +325,13 @@ public final class OwnStorage implements AutoCloseable {
     return paths.list();
   }
 
-  /**
-   * @param requireLock commands that fail if the calling thread has lost the lock of the tree of
-   *     notes
-   */
-  public void move(String noteId, String path, List<Command> requireLock) throws IOException {
-    paths.move(noteId, path, requireLock);
-  }
 
-  /** Moves all notes of a folder and its subfolders. */
-  public void moveFolder(String folder, String to, List<Command> requireLock) throws IOException {
-    paths.moveFolder(folder, to, requireLock);
-  }
 
-  public void remove(String noteId, List<Command> requireLock) throws IOException {
-    paths.remove(noteId, requireLock);
-  }
 
-  /** Removes all notes of a folder and its subfolders. */
-  public void removeFolder(String folder, List<Command> requireLock) throws IOException {
-    paths.removeFolder(folder, requireLock);
-  }
+
+
+
+
 
   /**
    * Returns whether no note is lost if a server is removed from the cluster and its disk is

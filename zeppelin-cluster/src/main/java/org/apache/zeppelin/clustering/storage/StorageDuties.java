@@ -113,7 +113,7 @@ final class StorageDuties implements Runnable {
       } else {
         LOG.warn("Notes of removed servers are not imported members={}", members.all());
       }
-    } else if (view.format().number() >= Format.OWN_NOTES) {
+    } else if (Format.hasOwnNotes(view.format().number())) {
       commands = Replicas.create(UUID.randomUUID().toString(), members);
     }
     if (!commands.isEmpty()) {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -14,6 +16,7 @@ import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteAuth;
+import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.Credentials;
 import org.apache.zeppelin.user.UserCredentials;
@@ -86,34 +89,15 @@ final class AccessGateway implements ClusterAccess {
 
   @Override
   public boolean permissionsOfRemoved(String noteId) {
-    if (permissions.following()) {
-      return false;
-    }
-    removed(List.of(noteId));
-    return true;
+    // The state machine has deleted them with the note.
+ return !permissions.following();
   }
 
-  @Override
-  public Object notesIn(String folder) {
-    return member().tree().local().following() ? null : member().access().gateway().notesIn(folder);
-  }
 
-  @Override
-  @SuppressWarnings("unchecked")
-  public void folderRemoved(Object notes) {
-    List<String> noteIds = (List<String>) notes;
-    removed(noteIds);
-    noteIds.forEach(member().cron()::removed);
-  }
 
-  /**
-   * Deletes the permissions after the removal was published. A server that still lists a note
-   * without permissions would make it public.
-   */
-  private void removed(List<String> noteIds) {
-    ClusterMember member = member();
-    member.tree().shared().whenPublished(() -> member.access().permissions().gone(noteIds));
-  }
+
+
+
 
   @Override
   public boolean permissionsToSave() throws IOException {
@@ -146,6 +130,11 @@ final class AccessGateway implements ClusterAccess {
 
   @Override
   public boolean showingBegins() {
+    if (!member().access().noteList().isSending()) {
+      // No request waits until all users have their lists.
+      member().access().noteList().changed();
+      return false;
+    }
     try {
       listingBegins();
       return true;
@@ -157,18 +146,25 @@ final class AccessGateway implements ClusterAccess {
   }
 
   @Override
+  @SuppressWarnings("unchecked")
+  public List<NoteInfo> list(Object filter) throws IOException {
+    Predicate<String> allowed =
+        filter instanceof Predicate
+            ? (Predicate<String>) filter
+            : ((Function<String, Boolean>) filter)::apply;
+    return member().list(allowed).orElse(null);
+  }
+
+  @Override
   public void listingEnds() {
     member().access().permissions().endListing();
   }
 
-  @Override
-  public void rereadNotes() throws IOException {
-    member().treeChanges().rereadNotes();
-  }
+
 
   @Override
   public void notesReloaded() throws IOException {
-    member().treeChanges().notesReloaded();
+    member().tree().reload();
   }
 
   @Override

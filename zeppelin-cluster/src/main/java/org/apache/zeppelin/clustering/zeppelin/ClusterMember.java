@@ -2,8 +2,11 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -36,11 +39,9 @@ import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
-import org.apache.zeppelin.clustering.zeppelin.notes.TreeChanges;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -50,7 +51,12 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmNotes;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmUp;
 import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
+import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
+import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
@@ -70,7 +76,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final MemberInterpreters interpreters;
   private final NoteCleanup cleanup = new NoteCleanup();
   private final MemberTree tree;
-  private final TreeChanges treeChanges;
+  
   private final Browsers browsers;
   private final IdleNotices idleNotices;
   private final MessageRouter messages;
@@ -116,16 +122,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             () -> openNotes().owners());
     Peers peers = new Peers(services.metadata(), services.clients());
     this.tree =
-        new MemberTree(
-            services,
-            zeppelin,
-            gateways,
-            known,
-            storage,
-            peers,
-            this::openNotes,
-            () -> access().adopt(),
-            this::listChanged);
+        new MemberTree(services, zeppelin, gateways, known, this);
     Subscriptions subscriptions =
         new Subscriptions(
             gateways.rights(),
@@ -165,12 +162,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         new ZeppelinNotes(
             known,
             storage,
-            gateways.finder(),
-            zeppelin,
-            browsers,
-            tree.shared().follower(),
-            tree.paths(),
-            settings.interpreters().callTimeoutMillis(),
+            tree::find, zeppelin, browsers, tree.follower(), tree.local(),
             gateways.kept(),
             recovery);
     this.openNotes =
@@ -180,7 +172,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             peers,
             localNotes,
             gateways.fence(),
-            tree.paths(),
             browsers,
             call ->
                 call.getPath().equals(FileImport.CALL)
@@ -190,7 +181,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             settings.notes(),
             services.release(),
             System::nanoTime);
-    this.delayedSaves =
+    tree.connect(openNotes, gateways.storages().files(), storage);
+ this.delayedSaves =
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
     this.saves =
@@ -233,7 +225,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             logins::accepted,
             browsers,
             openNotes.requests(),
-            new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
+            new MessageGate(gateways.rights(), services.metadata(), known, zeppelin),
             subscriptions,
             saves,
             gateways.audit().messages(),
@@ -241,7 +233,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
               interpreters.live().opened(socket);
               warming.opened(socket);
               idleNotices.opened(socket);
-            });
+ }, names -> lateList(gateways.access().permissions().service(), names));
     this.access =
         new MemberAccess(
             services,
@@ -254,25 +246,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.cron =
         new ScheduledNotes(
             services, zeppelin, notebook, known, storage, openNotes, gateways.jobs(), noteRuns);
-    this.treeChanges =
-        new TreeChanges(
-            tree.local(),
-            gateways.finder(),
-            tree.shared(),
-            openNotes,
-            gateways.rights(),
-            access.permissions(),
-            access.gateway(),
-            access::adopt,
-            () -> {
-              if (settings.storage().own()) {
-                NoteImport.requireComplete(services.metadata());
-              }
-            },
-            noteId -> {
-              cron.removed(noteId);
-              noteRuns.coordinator().removed(noteId);
-            });
+    
     this.jobs =
         new JobPages(
             services,
@@ -341,10 +315,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     services.openSession();
   }
 
-  private void listChanged() {
-    openNotes.listChanged();
-    access.noteList().changed();
-  }
+
 
   FileImport imports() {
     return imports.orElseThrow(
@@ -360,14 +331,44 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   @Override
   public void imported(String noteId, boolean added) throws IOException {
-    if (added) {
-      showNotes();
-    } else {
+    if (!added) {
       Note note = zeppelin.withNote(notebook, noteId, loaded -> loaded);
       notebookServer().ifPresent(server -> server.broadcastNote(note));
     }
     search.imported(noteId);
     cron.imported(noteId);
+  }
+
+  /**
+   * Lists the notes as Zeppelin does; empty while the metadata has no tree.
+   *
+   * @param allowed decides by the permissions of a note
+   */
+  Optional<List<NoteInfo>> list(Predicate<String> allowed) throws IOException {
+    if (!tree.hasTree()) {
+      return Optional.empty();
+    }
+    ZeppelinConfiguration configuration = services.settings().zeppelin();
+    String hidden =
+        configuration.getBoolean(ConfVars.ZEPPELIN_NOTEBOOK_HOMESCREEN_HIDE)
+            ? configuration.getString(ConfVars.ZEPPELIN_NOTEBOOK_HOMESCREEN)
+            : null;
+    List<NoteInfo> notes = new ArrayList<>();
+    access.permissions().forEachAllowed(allowed, (id, path) -> notes.add(new NoteInfo(id, path)));
+    notes.removeIf(note -> note.getId().equals(hidden));
+    return Optional.of(notes);
+  }
+
+  private Optional<String> lateList(AuthorizationService permissions, Set<String> names) {
+    try {
+      return access.noteList().isLate()
+          ? list(noteId -> permissions.isReader(noteId, names))
+              .map(notes -> new Message(Message.OP.NOTES_INFO).put("notes", notes).toJson())
+          : Optional.empty();
+    } catch (IOException e) {
+      // The page gets the list with all others.
+      return Optional.empty();
+    }
   }
 
   private void showNotes() {
@@ -423,10 +424,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return tree;
   }
 
-  @Override
-  public TreeChanges treeChanges() {
-    return treeChanges;
-  }
+
 
   Browsers browsers() {
     return browsers;

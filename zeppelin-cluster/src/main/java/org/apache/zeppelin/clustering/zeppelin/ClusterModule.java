@@ -90,7 +90,7 @@ public final class ClusterModule implements Cluster {
     gateways.audit().use(known);
     ClusterMember member =
         new ClusterMember(services, zeppelin, gateways, notebook, known, storage);
-    if (gateways.storages().fenced(storage)) {
+    if (gateways.storages().fenced()) {
       services.storageFenced();
     } else {
       gateways.fence().confirmWith(services.servers()::confirm);

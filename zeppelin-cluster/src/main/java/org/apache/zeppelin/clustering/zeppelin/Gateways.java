@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteFinder;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -50,7 +49,7 @@ import org.apache.zeppelin.socket.NotebookSocket;
 @TouchesZeppelin("pass on what woven code asks")
 final class Gateways implements AutoCloseable {
 
-  private static final long NOTE_LIST_PAUSE_MILLIS = 1_000;
+
 
   /** Shorter than the usual timeout of a proxy, 60 s. */
   private static final long RESTART_WAIT_MILLIS = 20_000;
@@ -66,7 +65,7 @@ final class Gateways implements AutoCloseable {
   private final QuartzJobs jobs = new QuartzJobs();
   private final AtomicReference<SearchService> searchIndex = new AtomicReference<>();
   private final OwnNotes own;
-  private final NoteFinder finder;
+
   private final NoteGateway notes;
   private final AccessGateway access;
   private final NoteRights rights;
@@ -90,11 +89,9 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().map(member -> member.interpreters().output()).orElse(null));
     this.runs = new ParagraphRuns(paragraph, kept, joined::await);
     this.processes = new ProcessGateway(serverId, settings.zeppelin(), connections, joined);
-    this.finder =
-        new NoteFinder(
-            zeppelin, this::changesTree, this::catchUp, System::nanoTime, NOTE_LIST_PAUSE_MILLIS);
+    
     this.own = new OwnNotes(services, zeppelin, kept, joined::await);
-    this.notes = new NoteGateway(finder, kept, joined, own);
+    this.notes = new NoteGateway(zeppelin, kept, joined);
     this.access = new AccessGateway(zeppelin, joined::await);
     this.rights =
         new NoteRights(
@@ -169,16 +166,9 @@ final class Gateways implements AutoCloseable {
     return joined.present().flatMap(member -> member.tree().local().path(noteId));
   }
 
-  private boolean changesTree() {
-    return joined.present().filter(member -> member.tree().shared().changing()).isPresent();
-  }
 
-  private void catchUp() {
-    joined
-        .present()
-        .filter(member -> !member.tree().local().following())
-        .ifPresent(member -> member.tree().shared().follower().catchUp());
-  }
+
+
 
   private List<String> backUp(Path directory) throws IOException {
     joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
@@ -268,9 +258,7 @@ final class Gateways implements AutoCloseable {
     return own;
   }
 
-  NoteFinder finder() {
-    return finder;
-  }
+
 
   NoteGateway notes() {
     return notes;

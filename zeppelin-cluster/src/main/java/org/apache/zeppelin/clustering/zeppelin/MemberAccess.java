@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +48,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   /** A user who has lost a role can receive changes of a note for this time. */
   private static final long SUBSCRIPTION_CHECK_SECONDS = 5;
 
-  private final NoteManager notes;
+  
   private final ZeppelinPermissions ownPermissions;
   private final Permissions permissions;
   private final PermissionImport permissionImport;
@@ -87,7 +86,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
       Runnable show) {
     this.subscriptions = subscriptions;
     ZeppelinConfiguration configuration = services.settings().zeppelin();
-    this.notes = notes;
+    
     this.originals = services.originals();
     this.report = services.report();
     this.hasLogins = !configuration.getShiroPath().isBlank();
@@ -100,7 +99,6 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
             services.metadata(),
             services.servers(),
             owners,
-            services.retries()::submit,
             subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
     this.permissionGateway = new PermissionGateway(permissions, notes, configuration);
@@ -146,13 +144,12 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   /**
    * Commits the permissions in Zeppelin's file for notes that have no committed permissions,
-   * because they are older than the cluster. The calling thread must hold the lock of the tree of
-   * notes.
+   * because they are older than the cluster.
    *
+   * @param paths of all notes, by id
    * @throws IOException if the permissions were not committed
    */
-  void adopt() throws IOException {
-    Map<String, String> paths = new HashMap<>(notes.getNotesInfo());
+  synchronized void adoptAll(Map<String, String> paths) throws IOException {
     if (adopted) {
       // As in Zeppelin, a file that an administrator adds to the storage is a public note.
       permissionImport.run(paths.keySet(), id -> former().of(id, Permission.PUBLIC));

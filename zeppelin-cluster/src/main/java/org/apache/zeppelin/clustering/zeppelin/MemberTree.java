@@ -1,107 +1,245 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import java.util.function.Supplier;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.OwnerLocks;
-import org.apache.zeppelin.clustering.notes.PathLocks;
-import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.zeppelin.notes.AdoptingTree;
-import org.apache.zeppelin.clustering.zeppelin.notes.FolderMoves;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteSaves;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
+import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
+import org.apache.zeppelin.clustering.notes.tree.StorageListing;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates, starts and closes the classes for the tree of notes. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
-final class MemberTree implements AutoCloseable {
+final class MemberTree implements TreeActions.Member, AutoCloseable {
 
-  private final PathLocks paths = new PathLocks(System::nanoTime);
+  private static final Logger LOGGER = LoggerFactory.getLogger(MemberTree.class);
+
+  private static final long CHECK_MILLIS = 500;
+
+  private final ClusterServices services;
+  private final Metadata metadata;
+  private final ClusterMember member;
   private final ZeppelinTree local;
-  private final ClusterTree shared;
-  private final FolderMoves folders;
-  private final NoteSaves saves;
+  private final TreeFollower follower;
+  private final Optional<StorageListing> listing;
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
+  private final List<Watch> watches = new ArrayList<>();
+  private Optional<SharedFiles> files;
+  private TreeActions actions;
+
+  /** True when the notes that the storage had at the start are in the tree. */
+  private boolean loaded;
 
   /**
-   * @param openNotes not called before this server follows the log
-   * @param adopt called after each comparison of the tree with the storage
-   * @param changed called when this server's list of notes has changed
+   * @param member not called before {@link #connect}
    */
   MemberTree(
       ClusterServices services,
       ZeppelinRelease zeppelin,
       Gateways gateways,
       NoteManager known,
-      NotebookRepo storage,
-      Peers peers,
-      Supplier<OpenNotes> openNotes,
-      AdoptingTree.Step adopt,
-      Runnable changed) {
-    long waitMillis = services.settings().interpreters().callTimeoutMillis();
-    this.local =
-        new ZeppelinTree(
-            known,
-            storage,
-            zeppelin,
-            noteId -> openNotes.get().owners().keeps(noteId),
-            // A note that was removed has no owner.
-            noteId ->
-                services.storage().isPresent()
-                    && services.metadata().local().get(Keys.note(noteId)).isPresent(),
-            changed,
-            noteIds -> openNotes.get().moved(noteIds),
-            () -> shared().compareLater(),
-            System::nanoTime);
-    this.shared =
+      ClusterMember member) {
+    this.services = services;
+    this.metadata = services.metadata();
+    this.member = member;
+    this.local = new ZeppelinTree(known, zeppelin, this::changed);
+    boolean shared = services.storage().isEmpty();
+    this.follower = new TreeFollower(metadata, local, shared);
+    this.listing =
+        shared
+            ? Optional.of(
+                new StorageListing(
+                    metadata,
+                    services.servers(),
+                    follower,
+                    gateways.fence(),
+                    gateways.storages().files(),
+                    paths -> member.access().adoptAll(paths)))
+            : Optional.empty();
+  }
+
+  /** Creates the classes that need the owners of notes. */
+  void connect(OpenNotes openNotes, FileStore store, NotebookRepo storage) {
+    files =
+        listing.map(each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
+    ClusterTree tree =
         new ClusterTree(
-            services.metadata(),
+            metadata,
             services.servers(),
-            new AdoptingTree(local, adopt),
-            gateways.fence(),
-            paths,
-            new OwnerLocks(services.metadata(), peers, paths, waitMillis, System::nanoTime),
+            follower,
+            openNotes,
             services.retries()::submit,
-            waitMillis,
-            System::nanoTime);
-    this.folders = new FolderMoves(known, shared, gateways.rights());
-    this.saves = new NoteSaves(known, shared, paths, waitMillis);
+            services.settings().maxNotes());
+    actions = new TreeActions(local, tree, files, storage, this);
+  }
+
+  private void soon(Runnable work) {
+    try {
+      timer.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("Server is stopping, task dropped");
+    }
   }
 
   void start() {
-    shared.start();
+    watches.add(metadata.watch(follower));
+    listing.ifPresent(each -> watches.add(metadata.watch(each)));
+    files.ifPresent(each -> watches.add(metadata.watch(each)));
+    follower.follow();
+    DaemonThreads.repeat(timer, this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** This server's locks on the paths of notes. */
-  PathLocks paths() {
-    return paths;
+  private void check() {
+    if (services.servers().session().isEmpty()) {
+      return;
+    }
+    try {
+      if (listing.isPresent()) {
+        listing.get().check();
+        files.orElseThrow().check();
+      }
+      if (!loaded && (listing.isEmpty() || metadata.local().format().number() >= Format.TREE)) {
+        boolean converted = hasTree();
+        Set<String> added = compare();
+        loaded = true;
+        // Zeppelin has read the schedules of the notes that were in the list at its start.
+        for (String noteId : converted ? added : Set.<String>of()) {
+          member.cron().importedLater(noteId);
+        }
+      }
+    } catch (IOException | MetadataException e) {
+      LOGGER.info("Tree of notes not compared with the storage, retrying reason={}", e.toString());
+    }
   }
 
-  /** The tree of notes in this server's Zeppelin. */
+  /**
+   * Gives the tree the files that others have added, moved or deleted, and their permissions.
+   *
+   * @throws IOException with a message that names no notes, because the user may not see all
+   */
+  void reload() throws IOException {
+    try {
+      compare();
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Notes not reloaded from the storage", e);
+      throw new IOException(
+          "The list of notes was not reloaded, because the storage could not be read. Try again");
+    }
+  }
+
+  /** Returns the notes that were added. */
+  private Set<String> compare() throws IOException {
+    if (listing.isPresent()) {
+      return listing.get().reload();
+    }
+    member.access().adoptAll(metadata.latest().notes().in("/"));
+    return Set.of();
+  }
+
+  /** Adds a note to the list if another server has added it a moment ago. */
+  void find(String noteId) {
+    if (noteId == null || local.has(noteId) ) {
+      return;
+    }
+    follower.catchUp();
+    if (!hasTree() && listing.isPresent()) {
+      try {
+        listing.get().find(noteId);
+      } catch (IOException e) {
+        LOGGER.warn("Storage of notes not listed note={}", noteId, e);
+      }
+    }
+  }
+
+  /** False while this server's list of notes is a listing of the storage. */
+  boolean hasTree() {
+    return follower.hasTree(metadata.local());
+  }
+
+  private void changed(List<String> moved, List<String> removed) {
+    member.openNotes().moved(moved);
+    member.openNotes().listChanged();
+    member.access().noteList().changed();
+    removed.forEach(member.cron()::unschedule);
+  }
+
+  @Override
+  public Optional<Note> owned(String noteId) throws IOException {
+    return member.openNotes().owners().keeps(noteId)
+        ? member.localNotes().inMemory(noteId)
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user) {
+    return member.access().gateway().ofNew(session, noteId, user);
+  }
+
+  @Override
+  public Optional<Set<String>> actor(AuthenticationInfo user) {
+    return NoteRights.actor(services.settings().zeppelin(), user);
+  }
+
+  @Override
+  public void requireRemovable() throws IOException {
+    if (listing.isEmpty()) {
+      NoteImport.requireComplete(metadata);
+    }
+  }
+
+  @Override
+  public void removed(String noteId) {
+    member.noteRuns().coordinator().removed(noteId);
+  }
+
+  /** The list of notes in this server's Zeppelin. */
   ZeppelinTree local() {
     return local;
   }
 
-  /** The tree of notes, the same on all servers. */
-  ClusterTree shared() {
-    return shared;
+  TreeFollower follower() {
+    return follower;
   }
 
-  FolderMoves folders() {
-    return folders;
+  TreeActions actions() {
+    return actions;
   }
 
-  NoteSaves saves() {
-    return saves;
+  /** Empty with own storage. */
+  Optional<SharedFiles> files() {
+    return files;
   }
 
   @Override
   public void close() {
-    shared.close();
+    watches.forEach(Watch::close);
+    timer.shutdownNow();
   }
 }

@@ -2,35 +2,34 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.util.List;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteFinder;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
+import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
 @TouchesZeppelin("pass on what woven code asks")
 final class NoteGateway implements ClusterNotes {
 
-  private final NoteFinder finder;
+  private final ZeppelinRelease zeppelin;
   private final RecoveringRead reading;
   private final JoinedMember joined;
-  private final OwnNotes own;
 
-  NoteGateway(NoteFinder finder, RecoveringRead reading, JoinedMember joined, OwnNotes own) {
-    this.finder = finder;
+  NoteGateway(ZeppelinRelease zeppelin, RecoveringRead reading, JoinedMember joined) {
+    this.zeppelin = zeppelin;
     this.reading = reading;
     this.joined = joined;
-    this.own = own;
   }
 
   @Override
-  public void findNote(NoteManager known, NotebookRepo storage, String noteId) throws IOException {
-    finder.find(known, storage, noteId);
+  public void findNote(String noteId) {
+    joined.present().ifPresent(member -> member.tree().find(noteId));
   }
 
   @Override
@@ -51,65 +50,61 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
-  public boolean treeChangeBegins(String method, Object[] arguments) throws IOException {
-    if (method.equals("checkpoint") && own.enabled()) {
-      // Only a Git storage needs the lock of the tree, because it has one index for all notes.
-      return false;
-    }
-    // Waits for the join: before it, this server cannot publish the change.
-    ClusterMember member = joined.await();
-    if (member.tree().local().following()) {
-      return false;
-    }
-    member.treeChanges().begin(method, arguments);
-    return true;
+  public boolean isFollowing() {
+    return ZeppelinTree.isInside();
   }
 
   @Override
-  public void treeChangeEnds(String method, Object[] arguments, Throwable failure) {
-    joined.await().treeChanges().end(method, arguments, failure);
+  public boolean skipsStorage() {
+    return ZeppelinTree.skipsStorage();
+  }
+
+  @Override
+  public void addNote(Note note, AuthenticationInfo subject) throws IOException {
+    actions().add(note, subject);
+  }
+
+  @Override
+  public void saveNote(Note note, AuthenticationInfo subject) throws IOException {
+    joined.await().saves().saveBegins(note.getId(), () -> NoteState.of(note));
+    actions().save(note, subject);
+    joined.await().saves().saveSucceeded(note.getId());
+  }
+
+  @Override
+  public void rename(Note note, String name) throws IOException {
+    if (isListed(note.getId())) {
+      actions().rename(note, name);
+    }
+  }
+
+  @Override
+  public void moveNote(String noteId, String path, AuthenticationInfo subject) throws IOException {
+    actions().moveNote(noteId, path, subject);
+  }
+
+  @Override
+  public void removeNote(String noteId) throws IOException {
+    actions().removeNote(noteId);
   }
 
   @Override
   public void moveFolder(String from, String to, AuthenticationInfo subject) throws IOException {
-    joined.await().tree().folders().move(from, to, subject);
+    actions().moveFolder(from, to, subject);
   }
 
   @Override
-  public boolean saveBegins(Note note, AuthenticationInfo subject) throws IOException {
-    if (storageIsAhead()) {
-      // When this server follows a renamed note, Zeppelin 0.13 also saves it. The path stays locked
-      // until this thread has finished.
-      return false;
-    }
-    joined.await().saves().saveBegins(note.getId(), () -> NoteState.of(note));
-    joined.await().tree().saves().begin(note, subject);
-    own.saveBegins(note);
-    return true;
+  public void restoreAll(AuthenticationInfo subject) throws IOException {
+    actions().restoreAll(subject);
   }
 
   @Override
-  public void saveEnds(Note note, boolean completed) throws IOException {
-    MemberTree tree = joined.await().tree();
-    try {
-      own.saveEnds(note, completed);
-      if (completed) {
-        tree.local().saved(note.getId());
-        joined.await().saves().saveSucceeded(note.getId());
-      }
-    } finally {
-      tree.saves().end(note);
-    }
+  public List<?> removeFolder(String folder, AuthenticationInfo subject) throws IOException {
+    return zeppelin.removedWithFolder(actions().removeFolder(folder, subject));
   }
 
-  @Override
-  public void requireTree() throws IOException {
-    joined.await().tree().shared().requireRight();
-  }
-
-  @Override
-  public boolean storageIsAhead() {
-    return joined.present().filter(member -> member.tree().local().following()).isPresent();
+  private TreeActions actions() {
+    return joined.await().tree().actions();
   }
 
   @Override

@@ -14,8 +14,6 @@ import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.storage.ImportMarker;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
@@ -27,7 +25,6 @@ import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
-import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 
 /**
@@ -78,23 +75,15 @@ final class OwnNotes {
     if (enabled()) {
       repo =
           new OwnNotebookRepo(
-              services.storage().get(), zeppelin, storages.get(0), new PartsOfMember());
+              services.storage().get(), zeppelin, storages.get(0), () -> member.get().openNotes().writer());
       storages.clear();
       storages.add(repo.forZeppelin());
     }
   }
 
-  void saveBegins(Note note) {
-    if (repo != null) {
-      repo.saveBegins(note);
-    }
-  }
 
-  void saveEnds(Note note, boolean completed) throws IOException {
-    if (repo != null) {
-      repo.saveEnds(note, completed);
-    }
-  }
+
+
 
   /**
    * Starts to import the notes of the former storage, and to repeat saves that have failed. Call
@@ -119,8 +108,7 @@ final class OwnNotes {
               services.metadata(),
               services.servers(),
               repo,
-              joined.tree().local(),
-              joined.treeChanges(),
+              joined.openNotes().claimer(),
               joined.access(),
               new FormerNotes(
                   repo,
@@ -185,20 +173,5 @@ final class OwnNotes {
     }
   }
 
-  private final class PartsOfMember implements OwnNotebookRepo.Cluster {
-    @Override
-    public NoteWriter writer() {
-      return member.get().openNotes().writer();
-    }
 
-    @Override
-    public Optional<String> path(String noteId) {
-      return member.get().tree().local().path(noteId);
-    }
-
-    @Override
-    public List<Command> requireLock() {
-      return member.get().tree().shared().requireLock();
-    }
-  }
 }

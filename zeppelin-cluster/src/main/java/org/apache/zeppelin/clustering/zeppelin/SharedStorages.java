@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.commons.vfs2.FileObject;
@@ -20,13 +16,16 @@ import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.storage.NoteFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitFolder;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitRevision;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteEviction;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteSaves;
+import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -56,12 +55,11 @@ final class SharedStorages implements ClusterStorages {
   private final Supplier<ClusterMember> member;
   private final Supplier<Boolean> hasJoined;
   private final int maxInMemory;
-  private final StorageFence fence;
+  
   private final OwnNotes own;
   private final Consumer<ConfigStorage> keepConfiguration;
 
-  /** Storages that refuse notes from a server whose session has ended. */
-  private final Set<NotebookRepo> fenced = ConcurrentHashMap.newKeySet();
+  private final RepoFiles files;
 
   /**
    * @param member waits until this server has joined the cluster
@@ -81,17 +79,16 @@ final class SharedStorages implements ClusterStorages {
     // Zeppelin 0.10 does not have this setting and keeps all notes in memory.
     this.maxInMemory =
         configuration.getInt("ZEPPELIN_NOTE_CACHE_THRESHOLD", "zeppelin.note.cache.threshold", 50);
-    this.fence = fence;
+    this.files = new RepoFiles(fence);
     this.own = own;
     this.keepConfiguration = keepConfiguration;
   }
 
   @Override
   public void opens(NotebookRepo storage, String folder, FileObject root) throws IOException {
-    Optional<Path> local = local(root);
+    Optional<Path> local = RepoFiles.local(root);
     if (!own.enabled() && local.isPresent()) {
-      fence.add(local.get());
-      fenced.add(storage);
+      files.addDirectory(storage, root);
     }
     // A backup has revisions, also if Zeppelin's own storage has none.
     boolean backup =
@@ -113,35 +110,50 @@ final class SharedStorages implements ClusterStorages {
   @Override
   public void opened(List<NotebookRepo> storages) {
     own.replace(storages);
+ files.opened(storages);
   }
 
-  /** Returns empty if the folder is not in a file system of this machine. */
-  private static Optional<Path> local(FileObject file) throws IOException {
-    boolean local = file.getName().getScheme().equals("file") && File.separatorChar == '/';
-    return local ? Optional.of(Path.of(file.getName().getPathDecoded())) : Optional.empty();
+  /** The files of a shared storage. */
+  FileStore files() {
+    return files;
+  }
+
+  @Override
+  public String place(String noteId, String notePath) throws IOException {
+    return own.enabled() || !hasJoined.get() ? notePath : shared().find(noteId).orElse(notePath);
+  }
+
+  private SharedFiles shared() {
+    return member.get().tree().files().orElseThrow();
   }
 
   @Override
   public boolean write(NotebookRepo storage, FileObject root, Note note) throws IOException {
-    Optional<Path> folder = local(root);
+    Optional<Path> folder = RepoFiles.local(root);
     if (folder.isEmpty()) {
       return false;
     }
-    // The path in memory can be outdated if the note's folder was moved.
-    String path = member.get().tree().local().path(note.getId()).orElse(note.getPath());
-    FileObject file =
-        root.resolveFile(storage.buildNoteFileName(note.getId(), path), NameScope.DESCENDENT);
-    member
-        .get()
-        .openNotes()
-        .writer()
-        .write(note.getId(), folder.get(), local(file).orElseThrow(), () -> content(note));
-    return true;
+    return shared()
+        .use(
+            note.getId(),
+            path -> {
+              // A note that is copied from a second storage is not in the tree yet.
+              Path file = files.file(storage, note.getId(), path.orElse(note.getPath()));
+              if (path.isEmpty() && member.get().openNotes().owners().keeps(note.getId())) {
+                throw ZeppelinTree.removed(note);
+              }
+              member
+                  .get()
+                  .openNotes()
+                  .writer()
+                  .write(note.getId(), folder.get(), file, () -> content(note));
+              return true;
+            });
   }
 
   private byte[] content(Note note) throws IOException {
     if (note.isRemoved()) {
-      throw NoteSaves.removed(note);
+      throw ZeppelinTree.removed(note);
     }
     return note.toJson().getBytes(configuration.getString(ConfVars.ZEPPELIN_ENCODING));
   }
@@ -178,7 +190,7 @@ final class SharedStorages implements ClusterStorages {
   public Revision checkpoint(
       NotebookRepo storage, Object git, String noteId, String notePath, String message)
       throws IOException {
-    return GitRevision.commit(git, storage.buildNoteFileName(noteId, notePath), message)
+    return shared().use(noteId, path -> GitRevision.commit(git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message))
         .map(made -> new Revision(made.getName(), made.getShortMessage(), made.getCommitTime()))
         .orElse(Revision.EMPTY);
   }
@@ -199,22 +211,8 @@ final class SharedStorages implements ClusterStorages {
   }
 
   /** Returns whether all storages refuse notes from a server whose session has ended. */
-  boolean fenced(NotebookRepo storage) {
-    if (own.enabled()) {
-      return true;
-    }
-    List<NotebookRepo> all = new ArrayList<>(List.of(storage));
-    if (storage instanceof NotebookRepoSync) {
-      all.clear();
-      try {
-        for (int i = 0; i < ((NotebookRepoSync) storage).getRepoCount(); i++) {
-          all.add(((NotebookRepoSync) storage).getRepo(i));
-        }
-      } catch (IOException e) {
-        throw new IllegalStateException(e);
-      }
-    }
-    return fenced.containsAll(all);
+  boolean fenced() {
+    return own.enabled() || files.areFenced();
   }
 
   /**
@@ -234,7 +232,7 @@ final class SharedStorages implements ClusterStorages {
     while (true) {
       try {
         storage.sync(AuthenticationInfo.ANONYMOUS);
-        member.get().treeChanges().notesAdded();
+        member.get().tree().reload();
         return;
       } catch (IOException | RuntimeException e) {
         LOGGER.warn("Storages of notes not compared retryAfter={}ms", RETRY_MILLIS, e);
@@ -254,9 +252,9 @@ final class SharedStorages implements ClusterStorages {
       change(
           "copied",
           note,
-          () -> {
-            Note read = from.get(note.getId(), note.getPath(), subject);
+          path -> { Note read = from.get(note.getId(), note.getPath(), subject);
             read.setId(note.getId());
+ path.ifPresent(read::setPath);
             member.get().openNotes().writer().confirm(note.getId());
             to.save(read, subject);
           });
@@ -269,9 +267,8 @@ final class SharedStorages implements ClusterStorages {
       change(
           "removed",
           note,
-          () -> {
-            // The note may have been created after the first storage was listed.
-            if (!member.get().tree().local().has(note.getId())) {
+          path -> { // The note may have been created after the first storage was listed.
+            if (path.isEmpty()) {
               member.get().openNotes().writer().confirm(note.getId());
               storage.remove(note.getId(), note.getPath(), subject);
             }
@@ -281,7 +278,8 @@ final class SharedStorages implements ClusterStorages {
 
   private void change(String what, NoteInfo note, IoAction action) {
     try {
-      if (!member.get().treeChanges().whileClosed(note.getId(), action::run)) {
+      SharedFiles.Use<Void> use = path -> { action.run(path); return null; };
+      if (member.get().openNotes().claimer().whileUnused(List.of(note.getId()), claimed -> shared().use(note.getId(), use)).isEmpty()) {
         LOGGER.info("Note not {} between storages note={} reason=open", what, note.getId());
       }
     } catch (IOException | RuntimeException e) {
@@ -292,6 +290,6 @@ final class SharedStorages implements ClusterStorages {
 
   @FunctionalInterface
   private interface IoAction {
-    void run() throws IOException;
+ void run(Optional<String> path) throws IOException;
   }
 }

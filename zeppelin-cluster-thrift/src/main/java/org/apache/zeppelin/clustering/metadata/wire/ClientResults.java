@@ -605,16 +605,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
             case 3: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map184 = iprot.readMapBegin();
-                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map184.size);
-                  long _key185;
-                  @org.apache.thrift.annotation.Nullable Result _val186;
-                  for (int _i187 = 0; _i187 < _map184.size; ++_i187)
+                  org.apache.thrift.protocol.TMap _map200 = iprot.readMapBegin();
+                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map200.size);
+                  long _key201;
+                  @org.apache.thrift.annotation.Nullable Result _val202;
+                  for (int _i203 = 0; _i203 < _map200.size; ++_i203)
                   {
-                    _key185 = iprot.readI64();
-                    _val186 = new Result();
-                    _val186.read(iprot);
-                    struct.results.put(_key185, _val186);
+                    _key201 = iprot.readI64();
+                    _val202 = new Result();
+                    _val202.read(iprot);
+                    struct.results.put(_key201, _val202);
                   }
                   iprot.readMapEnd();
                 }
@@ -668,10 +668,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter188 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter204 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter188.getKey());
-            _iter188.getValue().write(oprot);
+            oprot.writeI64(_iter204.getKey());
+            _iter204.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -702,10 +702,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter189 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter205 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter189.getKey());
-          _iter189.getValue().write(oprot);
+          oprot.writeI64(_iter205.getKey());
+          _iter205.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -721,16 +721,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         struct.answeredBelow = iprot.readI64();
         struct.setAnsweredBelowIsSet(true);
         {
-          org.apache.thrift.protocol.TMap _map190 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map190.size);
-          long _key191;
-          @org.apache.thrift.annotation.Nullable Result _val192;
-          for (int _i193 = 0; _i193 < _map190.size; ++_i193)
+          org.apache.thrift.protocol.TMap _map206 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map206.size);
+          long _key207;
+          @org.apache.thrift.annotation.Nullable Result _val208;
+          for (int _i209 = 0; _i209 < _map206.size; ++_i209)
           {
-            _key191 = iprot.readI64();
-            _val192 = new Result();
-            _val192.read(iprot);
-            struct.results.put(_key191, _val192);
+            _key207 = iprot.readI64();
+            _val208 = new Result();
+            _val208.read(iprot);
+            struct.results.put(_key207, _val208);
           }
         }
         struct.setResultsIsSet(true);

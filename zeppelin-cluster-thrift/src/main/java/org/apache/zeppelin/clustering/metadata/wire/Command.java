@@ -21,6 +21,7 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
   private static final org.apache.thrift.protocol.TField REQUIRE_SESSION_FIELD_DESC = new org.apache.thrift.protocol.TField("requireSession", org.apache.thrift.protocol.TType.STRUCT, (short)7);
   private static final org.apache.thrift.protocol.TField RAISE_FORMAT_FIELD_DESC = new org.apache.thrift.protocol.TField("raiseFormat", org.apache.thrift.protocol.TType.STRUCT, (short)8);
   private static final org.apache.thrift.protocol.TField REQUIRE_ENTRY_FIELD_DESC = new org.apache.thrift.protocol.TField("requireEntry", org.apache.thrift.protocol.TType.STRUCT, (short)9);
+  private static final org.apache.thrift.protocol.TField TREE_FIELD_DESC = new org.apache.thrift.protocol.TField("tree", org.apache.thrift.protocol.TType.STRUCT, (short)10);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -32,7 +33,8 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
     PUBLISH((short)6, "publish"),
     REQUIRE_SESSION((short)7, "requireSession"),
     RAISE_FORMAT((short)8, "raiseFormat"),
-    REQUIRE_ENTRY((short)9, "requireEntry");
+    REQUIRE_ENTRY((short)9, "requireEntry"),
+    TREE((short)10, "tree");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -66,6 +68,8 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
           return RAISE_FORMAT;
         case 9: // REQUIRE_ENTRY
           return REQUIRE_ENTRY;
+        case 10: // TREE
+          return TREE;
         default:
           return null;
       }
@@ -129,6 +133,8 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RaiseFormatCommand.class)));
     tmpMap.put(_Fields.REQUIRE_ENTRY, new org.apache.thrift.meta_data.FieldMetaData("requireEntry", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RequireEntryCommand.class)));
+    tmpMap.put(_Fields.TREE, new org.apache.thrift.meta_data.FieldMetaData("tree", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TreeCommand.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(Command.class, metaDataMap);
   }
@@ -203,6 +209,12 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
     return x;
   }
 
+  public static Command tree(TreeCommand value) {
+    Command x = new Command();
+    x.setTree(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -252,6 +264,11 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type RequireEntryCommand for field 'requireEntry', but got " + value.getClass().getSimpleName());
+      case TREE:
+        if (value instanceof TreeCommand) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type TreeCommand for field 'tree', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -352,6 +369,16 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case TREE:
+          if (field.type == TREE_FIELD_DESC.type) {
+            TreeCommand tree;
+            tree = new TreeCommand();
+            tree.read(iprot);
+            return tree;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -399,6 +426,10 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
       case REQUIRE_ENTRY:
         RequireEntryCommand requireEntry = (RequireEntryCommand)value_;
         requireEntry.write(oprot);
+        return;
+      case TREE:
+        TreeCommand tree = (TreeCommand)value_;
+        tree.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -455,6 +486,11 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
           requireEntry = new RequireEntryCommand();
           requireEntry.read(iprot);
           return requireEntry;
+        case TREE:
+          TreeCommand tree;
+          tree = new TreeCommand();
+          tree.read(iprot);
+          return tree;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -502,6 +538,10 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
         RequireEntryCommand requireEntry = (RequireEntryCommand)value_;
         requireEntry.write(oprot);
         return;
+      case TREE:
+        TreeCommand tree = (TreeCommand)value_;
+        tree.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -528,6 +568,8 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
         return RAISE_FORMAT_FIELD_DESC;
       case REQUIRE_ENTRY:
         return REQUIRE_ENTRY_FIELD_DESC;
+      case TREE:
+        return TREE_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -667,6 +709,19 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
     value_ = java.util.Objects.requireNonNull(value,"_Fields.REQUIRE_ENTRY");
   }
 
+  public TreeCommand getTree() {
+    if (getSetField() == _Fields.TREE) {
+      return (TreeCommand)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'tree' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setTree(TreeCommand value) {
+    setField_ = _Fields.TREE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.TREE");
+  }
+
   public boolean isSetPut() {
     return setField_ == _Fields.PUT;
   }
@@ -709,6 +764,11 @@ public class Command extends org.apache.thrift.TUnion<Command, Command._Fields> 
 
   public boolean isSetRequireEntry() {
     return setField_ == _Fields.REQUIRE_ENTRY;
+  }
+
+
+  public boolean isSetTree() {
+    return setField_ == _Fields.TREE;
   }
 
 

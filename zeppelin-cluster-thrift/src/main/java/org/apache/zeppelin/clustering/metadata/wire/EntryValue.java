@@ -27,6 +27,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField CONTENT_FIELD_DESC = new org.apache.thrift.protocol.TField("content", org.apache.thrift.protocol.TType.STRUCT, (short)13);
   private static final org.apache.thrift.protocol.TField STORE_FIELD_DESC = new org.apache.thrift.protocol.TField("store", org.apache.thrift.protocol.TType.STRUCT, (short)14);
   private static final org.apache.thrift.protocol.TField PATH_FIELD_DESC = new org.apache.thrift.protocol.TField("path", org.apache.thrift.protocol.TType.STRUCT, (short)15);
+  private static final org.apache.thrift.protocol.TField FILE_FIELD_DESC = new org.apache.thrift.protocol.TField("file", org.apache.thrift.protocol.TType.STRUCT, (short)16);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
@@ -46,6 +47,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     CONTENT((short)13, "content"),
     STORE((short)14, "store"),
     PATH((short)15, "path"),
+    FILE((short)16, "file"),
     CONF((short)30, "conf");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
@@ -92,6 +94,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return STORE;
         case 15: // PATH
           return PATH;
+        case 16: // FILE
+          return FILE;
         case 30: // CONF
           return CONF;
         default:
@@ -169,6 +173,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, StoreEntry.class)));
     tmpMap.put(_Fields.PATH, new org.apache.thrift.meta_data.FieldMetaData("path", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PathEntry.class)));
+    tmpMap.put(_Fields.FILE, new org.apache.thrift.meta_data.FieldMetaData("file", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, FileEntry.class)));
     tmpMap.put(_Fields.CONF, new org.apache.thrift.meta_data.FieldMetaData("conf", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
@@ -281,6 +287,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue file(FileEntry value) {
+    EntryValue x = new EntryValue();
+    x.setFile(value);
+    return x;
+  }
+
   public static EntryValue conf(ConfEntry value) {
     EntryValue x = new EntryValue();
     x.setConf(value);
@@ -366,6 +378,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type PathEntry for field 'path', but got " + value.getClass().getSimpleName());
+      case FILE:
+        if (value instanceof FileEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type FileEntry for field 'file', but got " + value.getClass().getSimpleName());
       case CONF:
         if (value instanceof ConfEntry) {
           break;
@@ -531,6 +548,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case FILE:
+          if (field.type == FILE_FIELD_DESC.type) {
+            FileEntry file;
+            file = new FileEntry();
+            file.read(iprot);
+            return file;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case CONF:
           if (field.type == CONF_FIELD_DESC.type) {
             ConfEntry conf;
@@ -612,6 +639,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case PATH:
         PathEntry path = (PathEntry)value_;
         path.write(oprot);
+        return;
+      case FILE:
+        FileEntry file = (FileEntry)value_;
+        file.write(oprot);
         return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
@@ -702,6 +733,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           path = new PathEntry();
           path.read(iprot);
           return path;
+        case FILE:
+          FileEntry file;
+          file = new FileEntry();
+          file.read(iprot);
+          return file;
         case CONF:
           ConfEntry conf;
           conf = new ConfEntry();
@@ -778,6 +814,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         PathEntry path = (PathEntry)value_;
         path.write(oprot);
         return;
+      case FILE:
+        FileEntry file = (FileEntry)value_;
+        file.write(oprot);
+        return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
@@ -820,6 +860,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return STORE_FIELD_DESC;
       case PATH:
         return PATH_FIELD_DESC;
+      case FILE:
+        return FILE_FIELD_DESC;
       case CONF:
         return CONF_FIELD_DESC;
       default:
@@ -1039,6 +1081,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.PATH");
   }
 
+  public FileEntry getFile() {
+    if (getSetField() == _Fields.FILE) {
+      return (FileEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'file' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setFile(FileEntry value) {
+    setField_ = _Fields.FILE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.FILE");
+  }
+
   public ConfEntry getConf() {
     if (getSetField() == _Fields.CONF) {
       return (ConfEntry)getFieldValue();
@@ -1124,6 +1179,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetPath() {
     return setField_ == _Fields.PATH;
+  }
+
+
+  public boolean isSetFile() {
+    return setField_ == _Fields.FILE;
   }
 
 

@@ -542,14 +542,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
             case 3: // OTHERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list168 = iprot.readListBegin();
-                  struct.others = new java.util.ArrayList<Request>(_list168.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem169;
-                  for (int _i170 = 0; _i170 < _list168.size; ++_i170)
+                  org.apache.thrift.protocol.TList _list184 = iprot.readListBegin();
+                  struct.others = new java.util.ArrayList<Request>(_list184.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem185;
+                  for (int _i186 = 0; _i186 < _list184.size; ++_i186)
                   {
-                    _elem169 = new Request();
-                    _elem169.read(iprot);
-                    struct.others.add(_elem169);
+                    _elem185 = new Request();
+                    _elem185.read(iprot);
+                    struct.others.add(_elem185);
                   }
                   iprot.readListEnd();
                 }
@@ -593,9 +593,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter171 : struct.others)
+            for (Request _iter187 : struct.others)
             {
-              _iter171.write(oprot);
+              _iter187.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -630,9 +630,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter172 : struct.others)
+          for (Request _iter188 : struct.others)
           {
-            _iter172.write(oprot);
+            _iter188.write(oprot);
           }
         }
       }
@@ -651,14 +651,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list173 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.others = new java.util.ArrayList<Request>(_list173.size);
-            @org.apache.thrift.annotation.Nullable Request _elem174;
-            for (int _i175 = 0; _i175 < _list173.size; ++_i175)
+            org.apache.thrift.protocol.TList _list189 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.others = new java.util.ArrayList<Request>(_list189.size);
+            @org.apache.thrift.annotation.Nullable Request _elem190;
+            for (int _i191 = 0; _i191 < _list189.size; ++_i191)
             {
-              _elem174 = new Request();
-              _elem174.read(iprot);
-              struct.others.add(_elem174);
+              _elem190 = new Request();
+              _elem190.read(iprot);
+              struct.others.add(_elem190);
             }
           }
           struct.setOthersIsSet(true);

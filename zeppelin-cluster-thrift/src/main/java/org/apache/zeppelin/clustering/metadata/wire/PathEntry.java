@@ -7,7 +7,8 @@
 package org.apache.zeppelin.clustering.metadata.wire;
 
 /**
- * Where a note is in the tree, if servers keep notes on their own disks. Key `path/<noteId>`.
+ * Where a note is in the tree. Key `path/<noteId>`. Until its first save, a new note has the key
+ * `draft/<noteId>` instead, tied to the session of its owner.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class PathEntry implements org.apache.thrift.TBase<PathEntry, PathEntry._Fields>, java.io.Serializable, Cloneable, Comparable<PathEntry> {

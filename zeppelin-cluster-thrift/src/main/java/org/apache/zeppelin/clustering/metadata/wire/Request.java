@@ -441,14 +441,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
             case 2: // COMMANDS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list152 = iprot.readListBegin();
-                  struct.commands = new java.util.ArrayList<Command>(_list152.size);
-                  @org.apache.thrift.annotation.Nullable Command _elem153;
-                  for (int _i154 = 0; _i154 < _list152.size; ++_i154)
+                  org.apache.thrift.protocol.TList _list168 = iprot.readListBegin();
+                  struct.commands = new java.util.ArrayList<Command>(_list168.size);
+                  @org.apache.thrift.annotation.Nullable Command _elem169;
+                  for (int _i170 = 0; _i170 < _list168.size; ++_i170)
                   {
-                    _elem153 = new Command();
-                    _elem153.read(iprot);
-                    struct.commands.add(_elem153);
+                    _elem169 = new Command();
+                    _elem169.read(iprot);
+                    struct.commands.add(_elem169);
                   }
                   iprot.readListEnd();
                 }
@@ -485,9 +485,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter155 : struct.commands)
+          for (Command _iter171 : struct.commands)
           {
-            _iter155.write(oprot);
+            _iter171.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -514,9 +514,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter156 : struct.commands)
+        for (Command _iter172 : struct.commands)
         {
-          _iter156.write(oprot);
+          _iter172.write(oprot);
         }
       }
     }
@@ -530,14 +530,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         struct.id.read(iprot);
         struct.setIdIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list157 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.commands = new java.util.ArrayList<Command>(_list157.size);
-          @org.apache.thrift.annotation.Nullable Command _elem158;
-          for (int _i159 = 0; _i159 < _list157.size; ++_i159)
+          org.apache.thrift.protocol.TList _list173 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.commands = new java.util.ArrayList<Command>(_list173.size);
+          @org.apache.thrift.annotation.Nullable Command _elem174;
+          for (int _i175 = 0; _i175 < _list173.size; ++_i175)
           {
-            _elem158 = new Command();
-            _elem158.read(iprot);
-            struct.commands.add(_elem158);
+            _elem174 = new Command();
+            _elem174.read(iprot);
+            struct.commands.add(_elem174);
           }
         }
         struct.setCommandsIsSet(true);

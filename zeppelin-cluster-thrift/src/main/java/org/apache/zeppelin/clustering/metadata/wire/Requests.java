@@ -439,14 +439,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
             case 1: // REQUESTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list160 = iprot.readListBegin();
-                  struct.requests = new java.util.ArrayList<Request>(_list160.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem161;
-                  for (int _i162 = 0; _i162 < _list160.size; ++_i162)
+                  org.apache.thrift.protocol.TList _list176 = iprot.readListBegin();
+                  struct.requests = new java.util.ArrayList<Request>(_list176.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem177;
+                  for (int _i178 = 0; _i178 < _list176.size; ++_i178)
                   {
-                    _elem161 = new Request();
-                    _elem161.read(iprot);
-                    struct.requests.add(_elem161);
+                    _elem177 = new Request();
+                    _elem177.read(iprot);
+                    struct.requests.add(_elem177);
                   }
                   iprot.readListEnd();
                 }
@@ -486,9 +486,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
         oprot.writeFieldBegin(REQUESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.requests.size()));
-          for (Request _iter163 : struct.requests)
+          for (Request _iter179 : struct.requests)
           {
-            _iter163.write(oprot);
+            _iter179.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -519,9 +519,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.requests.size());
-        for (Request _iter164 : struct.requests)
+        for (Request _iter180 : struct.requests)
         {
-          _iter164.write(oprot);
+          _iter180.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -540,14 +540,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list165 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.requests = new java.util.ArrayList<Request>(_list165.size);
-          @org.apache.thrift.annotation.Nullable Request _elem166;
-          for (int _i167 = 0; _i167 < _list165.size; ++_i167)
+          org.apache.thrift.protocol.TList _list181 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.requests = new java.util.ArrayList<Request>(_list181.size);
+          @org.apache.thrift.annotation.Nullable Request _elem182;
+          for (int _i183 = 0; _i183 < _list181.size; ++_i183)
           {
-            _elem166 = new Request();
-            _elem166.read(iprot);
-            struct.requests.add(_elem166);
+            _elem182 = new Request();
+            _elem182.read(iprot);
+            struct.requests.add(_elem182);
           }
         }
         struct.setRequestsIsSet(true);

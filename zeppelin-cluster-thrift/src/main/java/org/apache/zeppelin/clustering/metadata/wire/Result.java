@@ -15,6 +15,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private static final org.apache.thrift.protocol.TField FAILED_COMMAND_FIELD_DESC = new org.apache.thrift.protocol.TField("failedCommand", org.apache.thrift.protocol.TType.I32, (short)3);
   private static final org.apache.thrift.protocol.TField CURRENT_FIELD_DESC = new org.apache.thrift.protocol.TField("current", org.apache.thrift.protocol.TType.STRUCT, (short)4);
   private static final org.apache.thrift.protocol.TField MESSAGE_FIELD_DESC = new org.apache.thrift.protocol.TField("message", org.apache.thrift.protocol.TType.STRING, (short)5);
+  private static final org.apache.thrift.protocol.TField REFUSAL_FIELD_DESC = new org.apache.thrift.protocol.TField("refusal", org.apache.thrift.protocol.TType.I32, (short)6);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ResultStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ResultTupleSchemeFactory();
@@ -24,6 +25,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private int failedCommand; // optional
   private @org.apache.thrift.annotation.Nullable Entry current; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String message; // optional
+  private @org.apache.thrift.annotation.Nullable TreeRefusal refusal; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -41,7 +43,12 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
      */
     FAILED_COMMAND((short)3, "failedCommand"),
     CURRENT((short)4, "current"),
-    MESSAGE((short)5, "message");
+    MESSAGE((short)5, "message"),
+    /**
+     * 
+     * @see TreeRefusal
+     */
+    REFUSAL((short)6, "refusal");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -67,6 +74,8 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           return CURRENT;
         case 5: // MESSAGE
           return MESSAGE;
+        case 6: // REFUSAL
+          return REFUSAL;
         default:
           return null;
       }
@@ -113,7 +122,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private static final int __INDEX_ISSET_ID = 0;
   private static final int __FAILEDCOMMAND_ISSET_ID = 1;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.FAILED_COMMAND,_Fields.CURRENT,_Fields.MESSAGE};
+  private static final _Fields[] optionals = {_Fields.FAILED_COMMAND,_Fields.CURRENT,_Fields.MESSAGE,_Fields.REFUSAL};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -127,6 +136,8 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, Entry.class)));
     tmpMap.put(_Fields.MESSAGE, new org.apache.thrift.meta_data.FieldMetaData("message", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.REFUSAL, new org.apache.thrift.meta_data.FieldMetaData("refusal", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.EnumMetaData(org.apache.thrift.protocol.TType.ENUM, TreeRefusal.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(Result.class, metaDataMap);
   }
@@ -160,6 +171,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     if (other.isSetMessage()) {
       this.message = other.message;
     }
+    if (other.isSetRefusal()) {
+      this.refusal = other.refusal;
+    }
   }
 
   @Override
@@ -176,6 +190,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     this.failedCommand = 0;
     this.current = null;
     this.message = null;
+    this.refusal = null;
   }
 
   /**
@@ -319,6 +334,39 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     }
   }
 
+  /**
+   * 
+   * @see TreeRefusal
+   */
+  @org.apache.thrift.annotation.Nullable
+  public TreeRefusal getRefusal() {
+    return this.refusal;
+  }
+
+  /**
+   * 
+   * @see TreeRefusal
+   */
+  public Result setRefusal(@org.apache.thrift.annotation.Nullable TreeRefusal refusal) {
+    this.refusal = refusal;
+    return this;
+  }
+
+  public void unsetRefusal() {
+    this.refusal = null;
+  }
+
+  /** Returns true if field refusal is set (has been assigned a value) and false otherwise */
+  public boolean isSetRefusal() {
+    return this.refusal != null;
+  }
+
+  public void setRefusalIsSet(boolean value) {
+    if (!value) {
+      this.refusal = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -362,6 +410,14 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       break;
 
+    case REFUSAL:
+      if (value == null) {
+        unsetRefusal();
+      } else {
+        setRefusal((TreeRefusal)value);
+      }
+      break;
+
     }
   }
 
@@ -383,6 +439,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
 
     case MESSAGE:
       return getMessage();
+
+    case REFUSAL:
+      return getRefusal();
 
     }
     throw new java.lang.IllegalStateException();
@@ -406,6 +465,8 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       return isSetCurrent();
     case MESSAGE:
       return isSetMessage();
+    case REFUSAL:
+      return isSetRefusal();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -468,6 +529,15 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         return false;
     }
 
+    boolean this_present_refusal = true && this.isSetRefusal();
+    boolean that_present_refusal = true && that.isSetRefusal();
+    if (this_present_refusal || that_present_refusal) {
+      if (!(this_present_refusal && that_present_refusal))
+        return false;
+      if (!this.refusal.equals(that.refusal))
+        return false;
+    }
+
     return true;
   }
 
@@ -492,6 +562,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     hashCode = hashCode * 8191 + ((isSetMessage()) ? 131071 : 524287);
     if (isSetMessage())
       hashCode = hashCode * 8191 + message.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetRefusal()) ? 131071 : 524287);
+    if (isSetRefusal())
+      hashCode = hashCode * 8191 + refusal.getValue();
 
     return hashCode;
   }
@@ -554,6 +628,16 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetRefusal(), other.isSetRefusal());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetRefusal()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.refusal, other.refusal);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -612,6 +696,16 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         sb.append("null");
       } else {
         sb.append(this.message);
+      }
+      first = false;
+    }
+    if (isSetRefusal()) {
+      if (!first) sb.append(", ");
+      sb.append("refusal:");
+      if (this.refusal == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.refusal);
       }
       first = false;
     }
@@ -712,6 +806,14 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 6: // REFUSAL
+              if (schemeField.type == org.apache.thrift.protocol.TType.I32) {
+                struct.refusal = org.apache.zeppelin.clustering.metadata.wire.TreeRefusal.findByValue(iprot.readI32());
+                struct.setRefusalIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -761,6 +863,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldEnd();
         }
       }
+      if (struct.refusal != null) {
+        if (struct.isSetRefusal()) {
+          oprot.writeFieldBegin(REFUSAL_FIELD_DESC);
+          oprot.writeI32(struct.refusal.getValue());
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -791,7 +900,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetMessage()) {
         optionals.set(2);
       }
-      oprot.writeBitSet(optionals, 3);
+      if (struct.isSetRefusal()) {
+        optionals.set(3);
+      }
+      oprot.writeBitSet(optionals, 4);
       if (struct.isSetFailedCommand()) {
         oprot.writeI32(struct.failedCommand);
       }
@@ -800,6 +912,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       if (struct.isSetMessage()) {
         oprot.writeString(struct.message);
+      }
+      if (struct.isSetRefusal()) {
+        oprot.writeI32(struct.refusal.getValue());
       }
     }
 
@@ -812,7 +927,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         struct.setCodeIsSet(true);
         struct.index = iprot.readI64();
         struct.setIndexIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(3);
+        java.util.BitSet incoming = iprot.readBitSet(4);
         if (incoming.get(0)) {
           struct.failedCommand = iprot.readI32();
           struct.setFailedCommandIsSet(true);
@@ -825,6 +940,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         if (incoming.get(2)) {
           struct.message = iprot.readString();
           struct.setMessageIsSet(true);
+        }
+        if (incoming.get(3)) {
+          struct.refusal = org.apache.zeppelin.clustering.metadata.wire.TreeRefusal.findByValue(iprot.readI32());
+          struct.setRefusalIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -344,14 +344,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
             case 1: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list176 = iprot.readListBegin();
-                  struct.results = new java.util.ArrayList<Result>(_list176.size);
-                  @org.apache.thrift.annotation.Nullable Result _elem177;
-                  for (int _i178 = 0; _i178 < _list176.size; ++_i178)
+                  org.apache.thrift.protocol.TList _list192 = iprot.readListBegin();
+                  struct.results = new java.util.ArrayList<Result>(_list192.size);
+                  @org.apache.thrift.annotation.Nullable Result _elem193;
+                  for (int _i194 = 0; _i194 < _list192.size; ++_i194)
                   {
-                    _elem177 = new Result();
-                    _elem177.read(iprot);
-                    struct.results.add(_elem177);
+                    _elem193 = new Result();
+                    _elem193.read(iprot);
+                    struct.results.add(_elem193);
                   }
                   iprot.readListEnd();
                 }
@@ -383,9 +383,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter179 : struct.results)
+          for (Result _iter195 : struct.results)
           {
-            _iter179.write(oprot);
+            _iter195.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -411,9 +411,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter180 : struct.results)
+        for (Result _iter196 : struct.results)
         {
-          _iter180.write(oprot);
+          _iter196.write(oprot);
         }
       }
     }
@@ -424,14 +424,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list181 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.results = new java.util.ArrayList<Result>(_list181.size);
-          @org.apache.thrift.annotation.Nullable Result _elem182;
-          for (int _i183 = 0; _i183 < _list181.size; ++_i183)
+          org.apache.thrift.protocol.TList _list197 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.results = new java.util.ArrayList<Result>(_list197.size);
+          @org.apache.thrift.annotation.Nullable Result _elem198;
+          for (int _i199 = 0; _i199 < _list197.size; ++_i199)
           {
-            _elem182 = new Result();
-            _elem182.read(iprot);
-            struct.results.add(_elem182);
+            _elem198 = new Result();
+            _elem198.read(iprot);
+            struct.results.add(_elem198);
           }
         }
         struct.setResultsIsSet(true);

@@ -61,7 +61,7 @@ final class ProposalAdmission {
   private void admit(Command command, Format agreed) {
     if (CommandCheck.format(command) > agreed.number()) {
       // A server that supports only the present format would stop at the command.
-      throw new MetadataException(
+      throw new MetadataException(CommandCheck.format(command) == Format.TREE ? FirstFormat.OBSTACLE :
           "notes cannot be kept on the disks of the servers yet: this needs"
               + " zeppelin.cluster.notes.storage=own on all servers, which must have been online at"
               + " the same time once");

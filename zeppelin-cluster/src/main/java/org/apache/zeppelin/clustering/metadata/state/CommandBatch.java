@@ -101,6 +101,8 @@ final class CommandBatch {
       case REQUIRE_ENTRY:
         return requireVersion(
             command.getRequireEntry().getKey(), command.getRequireEntry().getVersion());
+      case TREE:
+        return new TreeRules(this, index).apply(command.getTree());
       default:
         throw new IllegalStateException("Unsupported command " + command.getSetField());
     }
@@ -111,11 +113,14 @@ final class CommandBatch {
    */
   private void raise(RaiseFormatCommand command) {
     if (command.getFormat() > format.number()) {
+      int former = format.number();
       format = new Format(command.getFormat(), command.getRelease());
+      new TreeRules(this, index).convert(former);
     }
   }
 
-  private Result put(String key, EntryValue value, String session) {
+  /** Returns null if the entry was set. */
+  Result put(String key, EntryValue value, String session) {
     if (session != null && sessions.get(session) == null) {
       return noSession(session);
     }
@@ -130,7 +135,7 @@ final class CommandBatch {
     return null;
   }
 
-  private void delete(String key) {
+  void delete(String key) {
     Entry before = entries.get(key);
     if (before != null) {
       entries = entries.remove(key);

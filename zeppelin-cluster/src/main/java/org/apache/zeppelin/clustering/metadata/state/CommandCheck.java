@@ -58,6 +58,9 @@ public final class CommandCheck {
 
   /** Returns the lowest {@link Format} of a log that may contain the command. */
   public static int format(Command command) {
+    if (command.isSetTree()) {
+      return Format.TREE;
+    }
     return command.isSetRequireEntry()
         ? Format.OWN_NOTES
         : key(command).map(Keys::format).orElse(Format.FIRST.number());
@@ -107,6 +110,8 @@ public final class CommandCheck {
             : Optional.empty();
       case REQUIRE_ENTRY:
         return faultOf(command.getRequireEntry().getKey(), command.getRequireEntry().getVersion());
+      case TREE:
+        return TreeRules.faultOf(command.getTree());
       default:
         return Optional.of("its type is unknown to this release");
     }

@@ -26,12 +26,17 @@ public final class Keys {
   public static final String CONTENT_PREFIX = "content/";
   public static final String STORE_PREFIX = "store/";
   public static final String PATH_PREFIX = "path/";
+  public static final String DRAFT_PREFIX = "draft/";
+  public static final String FILE_PREFIX = "file/";
 
   /** Content of Zeppelin's {@code helium.json}. */
   public static final String HELIUM_PACKAGES = HELIUM_PREFIX + "packages";
 
   /** The notes on the disks of the servers. */
   public static final String NOTE_STORE = STORE_PREFIX + "notes";
+
+  /** Exists when the tree has the notes of a shared storage. The entry locks nothing. */
+  public static final String STORAGE_LISTED = LOCK_PREFIX + "storage-listed";
 
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
@@ -94,8 +99,19 @@ public final class Keys {
     return PATH_PREFIX + noteId;
   }
 
+  public static String draft(String noteId) {
+    return DRAFT_PREFIX + noteId;
+  }
+
+  public static String file(String noteId) {
+    return FILE_PREFIX + noteId;
+  }
+
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
+    if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {
+      return Format.TREE;
+    }
     return key.startsWith(CONTENT_PREFIX)
             || key.startsWith(STORE_PREFIX)
             || key.startsWith(PATH_PREFIX)
@@ -178,8 +194,11 @@ public final class Keys {
     if (key.startsWith(STORE_PREFIX)) {
       return Optional.of(EntryValue._Fields.STORE);
     }
-    if (key.startsWith(PATH_PREFIX)) {
+    if (key.startsWith(PATH_PREFIX) || key.startsWith(DRAFT_PREFIX)) {
       return Optional.of(EntryValue._Fields.PATH);
+    }
+    if (key.startsWith(FILE_PREFIX)) {
+      return Optional.of(EntryValue._Fields.FILE);
     }
     if (key.startsWith(CONF_PREFIX)) {
       return Optional.of(EntryValue._Fields.CONF);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.ClientResults;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
@@ -173,6 +174,11 @@ public final class MetadataState implements MetadataView {
               return true;
             });
     return versions;
+  }
+
+  @Override
+  public NoteTree notes() {
+    return entries.notes();
   }
 
   @Override

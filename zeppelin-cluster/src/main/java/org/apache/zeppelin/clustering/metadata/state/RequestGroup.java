@@ -44,6 +44,13 @@ public final class RequestGroup {
         case COMPARE_AND_SET:
           keys.add(command.getCompareAndSet().getKey());
           break;
+        case TREE:
+          Optional<List<String>> ofNote = TreeRules.keys(command.getTree());
+          if (ofNote.isEmpty()) {
+            return Optional.empty();
+          }
+          keys.addAll(ofNote.get());
+          break;
         case REQUIRE_SESSION:
         case REQUIRE_ENTRY:
           break;

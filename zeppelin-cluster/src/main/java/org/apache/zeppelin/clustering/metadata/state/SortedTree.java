@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
@@ -50,11 +52,16 @@ final class SortedTree<K extends Comparable<K>, V> {
 
   /** Returns null if the key does not exist. */
   V get(K key) {
+    Node<K, V> node = find(key);
+    return node == null ? null : node.value;
+  }
+
+  private Node<K, V> find(K key) {
     Node<K, V> node = root;
     while (node != null) {
       int order = key.compareTo(node.key);
       if (order == 0) {
-        return node.value;
+        return node;
       }
       node = order < 0 ? node.left : node.right;
     }
@@ -82,6 +89,33 @@ final class SortedTree<K extends Comparable<K>, V> {
    */
   void visitFrom(K from, BiPredicate<K, V> visitor) {
     visit(root, from, visitor);
+  }
+
+  /**
+   * Returns the keys that have another object, or none, in the other tree. Skips the subtrees that
+   * both trees share.
+   */
+  Set<K> differences(SortedTree<K, V> other) {
+    Set<K> keys = new TreeSet<>();
+    addUnshared(root, other, keys);
+    addUnshared(other.root, this, keys);
+    return keys;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Unchanged nodes and values are shared.
+  private static <K extends Comparable<K>, V> void addUnshared(
+      Node<K, V> node, SortedTree<K, V> other, Set<K> keys) {
+    if (node == null) {
+      return;
+    }
+    Node<K, V> same = other.find(node.key);
+    if (same != node) {
+      if (same == null || same.value != node.value) {
+        keys.add(node.key);
+      }
+      addUnshared(node.left, other, keys);
+      addUnshared(node.right, other, keys);
+    }
   }
 
   void visit(BiPredicate<K, V> visitor) {

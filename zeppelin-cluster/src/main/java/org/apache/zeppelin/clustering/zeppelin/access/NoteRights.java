@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
@@ -70,14 +71,29 @@ public final class NoteRights {
   public void requireOwner(Collection<String> noteIds, Set<String> names) throws IOException {
     int foreign = noteIds.size() - allowed(Right.OWN, noteIds, names).size();
     if (foreign > 0) {
-      throw new NotPermittedException(
-          "Insufficient privileges: "
-              + (foreign == 1
-                  ? "1 note in the folder belongs to another user"
-                  : foreign + " notes in the folder belong to other users")
-              + ". Only a user who owns every note in a folder"
-              + " may rename, move, remove or restore it. Change your own notes one by one");
+      throw notOwner(foreign);
     }
+  }
+
+  /** The error for a user who changes a folder with this many notes of others. */
+  public static NotPermittedException notOwner(int foreign) {
+    return new NotPermittedException(
+        "Insufficient privileges: "
+            + (foreign == 1
+                ? "1 note in the folder belongs to another user"
+                : foreign + " notes in the folder belong to other users")
+            + ". Only a user who owns every note in a folder"
+            + " may rename, move, remove or restore it. Change your own notes one by one");
+  }
+
+  /** Returns the names that must own a note; empty if the user may change any note. */
+  public static Optional<Set<String>> actor(
+      ZeppelinConfiguration configuration, AuthenticationInfo user) {
+    String role = configuration.getString(ZeppelinConfiguration.ConfVars.ZEPPELIN_OWNER_ROLE);
+    boolean ownsAll = role != null && !role.isBlank() && names(user).contains(role);
+    return ownsAll || configuration.getShiroPath().isBlank()
+        ? Optional.empty()
+        : Optional.of(names(user));
   }
 
   /**

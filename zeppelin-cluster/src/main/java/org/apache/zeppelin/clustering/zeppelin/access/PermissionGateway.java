@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.access;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,19 +137,7 @@ public final class PermissionGateway {
     together.remove();
   }
 
-  /** Returns the ids of the notes in a folder and its subfolders. */
-  public List<String> notesIn(String folder) {
-    List<String> ids = new ArrayList<>();
-    notes
-        .getNotesInfo()
-        .forEach(
-            (noteId, path) -> {
-              if (path.startsWith(folder + "/")) {
-                ids.add(noteId);
-              }
-            });
-    return ids;
-  }
+
 
   private static Kind kind(String method) {
     return Kind.valueOf(method.substring("get".length()).toUpperCase(Locale.ROOT));

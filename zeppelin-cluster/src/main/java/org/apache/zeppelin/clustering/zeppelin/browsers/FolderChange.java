@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,35 +87,12 @@ final class FolderChange {
     return decoded;
   }
 
-  /** Returns the note's path in the storage, which resolves "." and "..". */
-  private static List<String> place(String notePath) {
-    List<String> place = new ArrayList<>();
-    for (String part : parts(notePath)) {
-      if (!part.equals("..")) {
-        place.add(part);
-      } else if (!place.isEmpty()) {
-        place.remove(place.size() - 1);
-      }
-    }
-    place.removeIf("."::equals);
-    return place;
+
+
+  /** The paths of the folders. */
+  List<String> folders() {
+    return folders.stream().map(parts -> String.join("/", parts)).collect(Collectors.toList());
   }
 
-  /**
-   * Returns the ids of the notes in these folders and their subfolders.
-   *
-   * @param notes paths by id
-   */
-  List<String> touched(Map<String, String> notes) {
-    return notes.entrySet().stream()
-        .filter(note -> touches(place(note.getValue())))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toList());
-  }
 
-  private boolean touches(List<String> note) {
-    return folders.stream()
-        .anyMatch(
-            folder -> note.size() > folder.size() && note.subList(0, folder.size()).equals(folder));
-  }
 }

@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -27,14 +29,14 @@ public final class MessageGate {
       Set.of("RUN_PARAGRAPH", "PARAGRAPH_EXECUTED_BY_SPELL", "RUN_ALL_PARAGRAPHS");
 
   private final NoteRights rights;
-  private final ClusterTree tree;
+  private final Metadata metadata;
   private final NoteManager notes;
   private final ZeppelinRelease zeppelin;
 
   public MessageGate(
-      NoteRights rights, ClusterTree tree, NoteManager notes, ZeppelinRelease zeppelin) {
+      NoteRights rights, Metadata metadata, NoteManager notes, ZeppelinRelease zeppelin) {
     this.rights = rights;
-    this.tree = tree;
+    this.metadata = metadata;
     this.notes = notes;
     this.zeppelin = zeppelin;
   }
@@ -73,39 +75,28 @@ public final class MessageGate {
   }
 
   /**
-   * Checks an operation on folders and locks the tree of notes for the calling thread. After a
-   * normal return, the caller must call {@link #folderChanged} to unlock it.
+   * Checks an operation on folders. The state machine checks it again when it applies it.
    *
    * @return the ids of the notes in the folders
    * @throws NotPermittedException if a note in the folders belongs to another user
-   * @throws IOException if the tree cannot be changed now
    */
   List<String> admitFolderChange(FolderChange change, TicketContainer.Entry user)
       throws IOException {
-    tree.begin();
-    boolean admitted = false;
-    try {
-      List<String> touched = change.touched(notes.getNotesInfo());
-      rights.requireOwner(touched, names(user));
-      admitted = true;
-      return touched;
-    } finally {
-      if (!admitted) {
-        tree.end();
-      }
-    }
+    NoteTree tree = metadata.latest().notes();
+    List<String> touched =
+        change.folders().stream()
+            .flatMap(folder -> tree.in(folder).keySet().stream())
+            .distinct()
+            .collect(Collectors.toList());
+    rights.requireOwner(touched, names(user));
+    return touched;
   }
 
-  private static Set<String> names(TicketContainer.Entry user) {
+  static Set<String> names(TicketContainer.Entry user) {
     Set<String> names = new HashSet<>(user.getRoles());
     names.add(user.getPrincipal());
     return names;
   }
 
-  /** Unlocks the tree of notes. Does nothing if the calling thread has not locked it. */
-  void folderChanged() {
-    if (tree.changing()) {
-      tree.end();
-    }
-  }
+
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.BrowserCall;
+import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.web.JsonDepth;
@@ -40,11 +42,16 @@ public final class MessageRouter {
   private final RequestSaves saves;
   private final MessageAudit audit;
   private final Consumer<NotebookSocket> opened;
+  private final Function<Set<String>, Optional<String>> lateList;
+
+  /** The message with which a browser of this server changes the tree on the calling thread. */
+  private final ThreadLocal<Incoming> changing = new ThreadLocal<>();
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
    *     accepts, or empty
    * @param opened called when Zeppelin has answered a request to open a note
+   * @param lateList returns the list of notes for a user and roles, if it would otherwise be late
    */
   public MessageRouter(
       ZeppelinConfiguration configuration,
@@ -55,7 +62,8 @@ public final class MessageRouter {
       Subscriptions subscriptions,
       RequestSaves saves,
       MessageAudit audit,
-      Consumer<NotebookSocket> opened) {
+      Consumer<NotebookSocket> opened, Function<Set<String>, Optional<String>> lateList) {
+ this.lateList = lateList;
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
@@ -81,8 +89,9 @@ public final class MessageRouter {
     if (own.isEmpty()) {
       audit.discard();
       saves.discard();
-      browsers.handled(requests, socket);
-    }
+ browsers.handled(requests, socket);
+ showChange();
+ }
     return own;
   }
 
@@ -143,16 +152,19 @@ public final class MessageRouter {
                 () ->
                     new IOException(
                         "Operation not supported in a cluster: " + message.head.operation()));
+    if ((operation.change() == Change.TREE || operation.change() == Change.NEW_NOTE)
+        && !browsers.isRemote(message.socket)) {
+      changing.set(message);
+    }
     Routing routing = operation.routing();
     if (routing == Routing.NONE) {
       saves.begin();
       return Optional.of(message.forZeppelin());
     }
     if (routing == Routing.FOLDER) {
-      // Before the lock of the tree: if this fails, nobody would unlock it.
-      String text = message.forZeppelin();
+      
       audit.about(gate.admitFolderChange(folders(operation, message.text), message.sender));
-      return Optional.of(text);
+ return Optional.of(message.forZeppelin());
     }
     if (!browsers.isRemote(message.socket) && forward(operation, message)) {
       return Optional.empty();
@@ -246,12 +258,24 @@ public final class MessageRouter {
     } finally {
       release(socket, text);
       audit.end();
-    }
+ showChange();
+ }
     if (socket != null
         && Operation.of(BrowserMessage.operationOf(text))
             .filter(Operation::opensNote)
             .isPresent()) {
       opened.accept(socket);
+    }
+  }
+
+  /** The page that has changed the tree does not wait until all pages get their lists. */
+  private void showChange() {
+    Incoming message = changing.get();
+    changing.remove();
+    if (message != null) {
+      lateList
+          .apply(MessageGate.names(message.sender))
+          .ifPresent(list -> ZeppelinBrowser.send(message.socket, list));
     }
   }
 
@@ -275,9 +299,7 @@ public final class MessageRouter {
     requests.handled();
     Optional<Routing> routing =
         Operation.of(BrowserMessage.operationOf(text)).map(Operation::routing);
-    if (routing.filter(Routing.FOLDER::equals).isPresent()) {
-      gate.folderChanged();
-    }
+    
     boolean left = routing.filter(Routing.HOME::equals).isPresent();
     Optional.ofNullable(socket)
         .flatMap(browsers::of)

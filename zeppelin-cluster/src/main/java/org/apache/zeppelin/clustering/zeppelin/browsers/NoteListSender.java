@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +29,12 @@ public final class NoteListSender {
   private final LongSupplier nanos;
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
+  private final ThreadFlag sending = new ThreadFlag();
+
   /** The end of the pause. Used only by the thread of the executor. */
   private long next;
+
+  private volatile boolean slow;
 
   /**
    * @param send sends the list; may block
@@ -46,6 +51,16 @@ public final class NoteListSender {
   /** Sends the list at once, or after the pause. Does not block. */
   public void changed() {
     request(0);
+  }
+
+  /** True while the calling thread sends the list. */
+  public boolean isSending() {
+    return sending.isSet();
+  }
+
+  /** True if a user would notice the time until the next list. */
+  public boolean isLate() {
+    return slow;
   }
 
   /** Sends the list again after half a second, because the last one was not complete. */
@@ -75,12 +90,13 @@ public final class NoteListSender {
     }
     scheduled.set(false);
     try {
-      send.run();
+      sending.run(send::run);
     } catch (RuntimeException e) {
       LOGGER.warn("List of notes not sent to browsers", e);
       failed();
     }
     long end = nanos.getAsLong();
     next = end + Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (end - begin));
+    slow = next - end > AGAIN_NANOS;
   }
 }

@@ -81,6 +81,7 @@ public final class ClusterSettings {
   private final ProcessTls processTls;
   private final int maxTunnels;
   private final NoteSettings notes;
+ private final int maxNotes;
   private final StorageSettings storage;
   private final Optional<MirrorSettings> mirror;
   private final Optional<WebhookSettings> webhook;
@@ -154,8 +155,8 @@ public final class ClusterSettings {
             MAX_WAITING_TEXTS,
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
             reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000));
-    this.logins =
-        new LoginSettings(
+    this.maxNotes = reader.whole("zeppelin.cluster.notes.max", 150_000, 1);
+ this.logins = new LoginSettings(
             reader.number("zeppelin.cluster.login.stale.max.ms", 1_000, 0),
             reader.number("zeppelin.cluster.login.touch.interval.ms", 60_000, 1_000),
             CLOCK_DIFFERENCE_MILLIS,
@@ -345,6 +346,11 @@ public final class ClusterSettings {
   public LoginSettings logins() {
     return logins;
   }
+
+  /** The number of notes from which users cannot add more. */
+  public int maxNotes() {
+ return maxNotes;
+ }
 
   public NoteSettings notes() {
     return notes;

@@ -67,7 +67,7 @@ public final class StorageChoice {
   /** A cluster keeps the storage that it has. Only a new one gets own storage. */
   private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook) {
     OptionalInt format = MetadataServer.storedFormat(cluster);
-    if (format.orElse(0) >= Format.OWN_NOTES) {
+    if (Format.hasOwnNotes(format.orElse(0))) {
       return true;
     }
     // The first release had only shared storages, and left no file that says so.

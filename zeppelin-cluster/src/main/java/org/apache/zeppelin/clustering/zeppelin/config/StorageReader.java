@@ -60,11 +60,10 @@ final class StorageReader {
   }
 
   /**
-   * The highest format of the metadata that a server accepts. Servers with a shared storage do not
-   * need the latest one. Without it, an older release of the module can be installed again. And a
-   * server whose setting differs from that of the cluster gets no session, so it writes no notes.
+   * The highest format of the metadata that a server accepts. It depends on the storage, so a server
+   * whose setting differs from that of the cluster gets no session, and writes no notes.
    */
   static int format(boolean ownStorage) {
-    return ownStorage ? Format.UNDERSTOOD : Format.OWN_NOTES - 1;
+    return ownStorage ? Format.UNDERSTOOD : Format.TREE;
   }
 }

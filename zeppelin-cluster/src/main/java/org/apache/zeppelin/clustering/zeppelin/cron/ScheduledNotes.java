@@ -203,10 +203,9 @@ public final class ScheduledNotes implements AutoCloseable {
     refreshed(noteId);
   }
 
-  /** Called when a note is removed on this server, before other servers remove it. */
-  public void removed(String noteId) {
-    // All servers have the schedules of all notes.
-    firings.removed(noteId, jobs.unschedule(noteId));
+  /** Called on each server when a note has left its list. */
+  public void unschedule(String noteId) {
+    jobs.unschedule(noteId);
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class FileImport implements ClusterActions.Import {
 
     DelayedSaves delayedSaves();
 
-    TreeChanges treeChanges();
+    
 
     Optional<String> noteAt(String path);
 
@@ -206,14 +206,8 @@ public final class FileImport implements ClusterActions.Import {
 
   /** The note gets the permissions of any new note of this user, together with its claim. */
   private void add(Note note, String user) throws IOException {
-    // The other servers list the note only after its save.
-    member.treeChanges().begin("createNote", null);
-    try {
-      notes.addNote(note, new AuthenticationInfo(user));
-      notes.saveNote(note, new AuthenticationInfo(user));
-    } finally {
-      member.treeChanges().end("createNote", null, null);
-    }
+    notes.addNote(note, new AuthenticationInfo(user));
+ notes.saveNote(note, new AuthenticationInfo(user));
     imported(note, user, true);
   }
 

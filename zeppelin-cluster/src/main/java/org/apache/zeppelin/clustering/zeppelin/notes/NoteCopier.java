@@ -2,26 +2,28 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
-import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,53 +36,47 @@ final class NoteCopier {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteCopier.class);
 
-  /**
-   * Notes that are copied at the same time, and the length of their texts. Changes of the tree of
-   * notes wait meanwhile.
-   */
-  private static final int COPIED_TOGETHER = 16;
+  /** Notes that are claimed together, and the length of their texts. */
+  private static final int COPIED_TOGETHER = 256;
 
   private static final int BYTES_TOGETHER = 4 << 20;
 
-  /** Revisions of each of these notes that are copied in one go. */
-  private static final int REVISIONS_TOGETHER = 20;
+  /** Notes that are saved at the same time. Their requests share log entries. */
+  private static final int THREADS = 64;
 
   /** Failures to read a file that is not damaged, after which the import leaves it behind. */
   static final int MAX_READS = 6;
 
   private final Metadata metadata;
   private final OwnNotebookRepo storage;
-  private final ZeppelinTree tree;
-  private final TreeChanges changes;
+  private final NoteClaimer claimer;
   private final FormerNotes former;
   private final ImportConflicts conflicts;
   private final InstallReport report;
 
-  /** By note id, the position of the next revision. Only for notes that are being copied. */
-  private final Map<String, Integer> nextRevisions = new ConcurrentHashMap<>();
+
 
   /** By note id, how often the file could not be read. */
   private final Map<String, Integer> failedReads = new HashMap<>();
 
   /** Notes whose failure is in the log. */
-  private final Set<String> reported = new HashSet<>();
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-  /** Paths of the notes in the cluster, also of those that the tree does not have yet. */
-  private final Set<String> paths = ConcurrentHashMap.newKeySet();
+  private final ExecutorService threads = DaemonThreads.pool("cluster-import-notes", THREADS);
+
+
 
   NoteCopier(
       Metadata metadata,
       OwnNotebookRepo storage,
-      ZeppelinTree tree,
-      TreeChanges changes,
+      NoteClaimer claimer,
       FormerNotes former,
       ImportConflicts conflicts,
       InstallReport report) {
     this.report = report;
     this.metadata = metadata;
     this.storage = storage;
-    this.tree = tree;
-    this.changes = changes;
+    this.claimer = claimer;
     this.former = former;
     this.conflicts = conflicts;
   }
@@ -96,17 +92,13 @@ final class NoteCopier {
    */
   boolean isNew(String noteId) throws IOException {
     MetadataView view = metadata.local();
-    return view.get(Keys.path(noteId)).isEmpty()
+    return view.notes().path(noteId).isEmpty()
         && (!NoteImport.isComplete(metadata)
             || (view.get(Keys.permission(noteId)).isPresent()
                 && report.leftBehind().contains(noteId)));
   }
 
-  /** New notes get other paths than these, besides those in the tree. */
-  void avoid(Collection<String> present) {
-    paths.clear();
-    paths.addAll(present);
-  }
+
 
   /**
    * Copies the next notes. Logs each failure once.
@@ -130,21 +122,13 @@ final class NoteCopier {
       }
     }
     conflicts.record(read);
-    nextRevisions.clear();
-    Collection<String> left = read.keySet();
-    while (!left.isEmpty()) {
-      Set<String> unfinished = ConcurrentHashMap.newKeySet();
-      changes
-          .whileClosed(
-              left,
-              noteId -> {
-                if (!copy(read.get(noteId).note)) {
-                  unfinished.add(noteId);
-                }
-              })
-          .forEach((noteId, failure) -> report(noteId, read.get(noteId).note.getPath(), failure));
-      left = unfinished;
-    }
+    claimer.whileUnused(
+        read.keySet(),
+        claimed ->
+            claimed.stream()
+                .map(id -> CompletableFuture.runAsync(() -> copy(read.get(id).note), threads))
+                .collect(Collectors.toList())
+                .forEach(CompletableFuture::join));
     return taken;
   }
 
@@ -167,38 +151,27 @@ final class NoteCopier {
     }
   }
 
-  /** Returns false if the note has more revisions. The next call copies them. */
-  private boolean copy(Note note) throws IOException {
-    // This server may have been removed from the cluster, and a user may have removed the note
-    // since. It has applied both, because they were committed before its claim on the note.
-    if (!isNew(note.getId())) {
-      return true;
+  private void copy(Note note) {
+    try {
+      // This server may have been removed from the cluster, and a user may have removed the note
+      // since. It has applied both, because they were committed before its claim on the note.
+      if (isNew(note.getId())) {
+        copyRevisions(note.getId());
+        storage.importNote(note);
+      }
+    } catch (IOException | RuntimeException e) {
+      report(note.getId(), note.getPath(), e);
     }
-    if (!copyRevisions(note.getId())) {
-      return false;
-    }
-    String path = note.getPath();
-    if (!paths.add(path) || tree.isTaken(path)) {
-      note.setPath(path + "_" + note.getId());
-    }
-    storage.save(note, AuthenticationInfo.ANONYMOUS);
-    return true;
   }
 
-  /** Continues after the last revision that the cluster has. Returns false if there are more. */
-  private boolean copyRevisions(String noteId) throws IOException {
+  /** Continues after the last revision that the cluster has. */
+  private void copyRevisions(String noteId) throws IOException {
     List<GitHistory.Version> versions = former.versions(noteId);
-    if (versions.isEmpty()) {
-      return true;
+    if (!versions.isEmpty()) {
+      for (GitHistory.Version each : versions.subList(stored(noteId, versions), versions.size())) {
+        copyRevision(noteId, each);
+      }
     }
-    int from =
-        nextRevisions.containsKey(noteId) ? nextRevisions.get(noteId) : stored(noteId, versions);
-    int to = Math.min(from + REVISIONS_TOGETHER, versions.size());
-    for (GitHistory.Version each : versions.subList(from, to)) {
-      copyRevision(noteId, each);
-    }
-    nextRevisions.put(noteId, to);
-    return to == versions.size();
   }
 
   /** Returns the position after the last revision that the cluster has. It can lack older ones. */

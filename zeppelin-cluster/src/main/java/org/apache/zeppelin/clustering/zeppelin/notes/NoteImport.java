@@ -19,11 +19,13 @@ import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
@@ -49,12 +51,12 @@ public final class NoteImport implements Runnable {
   /** Failures in a row after which the import begins again, with the list of notes. */
   private static final int MAX_FAILURES = 10;
 
-  /**
-   * Imported notes are published when there are this many, and a quarter of the notes in the tree.
-   */
-  private static final int PUBLISHED_TOGETHER = 100;
 
-  private static final int PUBLISHED_PART = 4;
+
+
+
+  /** The log has the progress after this many notes. */
+  private static final int LOGGED_NOTES = 2_000;
 
   /** A server with permissions was in use. Its notes count before the examples of a new one. */
   private static final int USED = 1_000_000;
@@ -62,7 +64,7 @@ public final class NoteImport implements Runnable {
   private final Metadata metadata;
   private final Servers servers;
   private final OwnNotebookRepo storage;
-  private final TreeChanges changes;
+
   private final Permissions permissions;
   private final FormerNotes former;
   private final ImportConflicts conflicts;
@@ -70,8 +72,7 @@ public final class NoteImport implements Runnable {
   private final Schedules schedules;
   private final InstallReport report;
 
-  /** Number of notes in the cluster at the begin of the last attempt. */
-  private int present;
+
 
   /** Number of notes that were missing after the last attempt. */
   private int left = NOT_TRIED;
@@ -110,8 +111,7 @@ public final class NoteImport implements Runnable {
       Metadata metadata,
       Servers servers,
       OwnNotebookRepo storage,
-      ZeppelinTree tree,
-      TreeChanges changes,
+      NoteClaimer claimer,
       Permissions permissions,
       FormerNotes former,
       Schedules schedules,
@@ -120,22 +120,24 @@ public final class NoteImport implements Runnable {
     this.metadata = metadata;
     this.servers = servers;
     this.storage = storage;
-    this.changes = changes;
+    
     this.permissions = permissions;
     this.former = former;
     this.schedules = schedules;
     this.conflicts = new ImportConflicts(metadata, servers.id(), storage, former);
-    this.copier = new NoteCopier(metadata, storage, tree, changes, former, conflicts, report);
+    this.copier = new NoteCopier(metadata, storage, claimer, former, conflicts, report);
   }
 
   /**
-   * Checks that notes can be removed: the import would add a removed note again. The calling thread
-   * must hold the lock of the tree of notes.
+   * Checks that notes can be removed: the import would add a removed note again.
    *
    * @throws IOException if the import is not complete, with a message for the user
    */
   public static void requireComplete(Metadata metadata) throws IOException {
-    // This server has applied everything that was committed before the lock.
+    if (!isComplete(metadata)) {
+      // Another server may have completed it a moment ago.
+      Blocking.await(metadata.get(Keys.NOTE_STORE));
+    }
     if (!isComplete(metadata)) {
       throw new IOException(
           "Notes cannot be removed yet, because the import from the former storages is not"
@@ -192,7 +194,7 @@ public final class NoteImport implements Runnable {
 
   /** Does what this server has to do next. Returns false if it has failed. */
   boolean attempt() {
-    if (servers.session().isEmpty()) {
+    if (servers.session().isEmpty() || metadata.local().format().number() < Format.TREE) {
       return true;
     }
     try {
@@ -263,7 +265,6 @@ public final class NoteImport implements Runnable {
     copy(toImport);
     int missing = missing(notes).size();
     if (missing != left) {
-      changes.notesAdded();
       left = missing;
       if (missing > 0) {
         LOGGER.error(
@@ -313,7 +314,6 @@ public final class NoteImport implements Runnable {
     reportConflicts(toCompare);
     Set<String> settled = arrived(notes.stream().map(NoteInfo::getId).collect(Collectors.toSet()));
     if (!settled.isEmpty()) {
-      changes.notesAdded();
       for (String noteId : settled) {
         schedules.publish(noteId);
       }
@@ -365,17 +365,15 @@ public final class NoteImport implements Runnable {
 
   /** Continues after single failures. The history must be open. */
   private void copy(List<NoteInfo> toImport) throws IOException {
-    int published = 0;
+    int logged = 0;
     Iterator<NoteInfo> next = toImport.iterator();
     for (int done = 0, failures = 0; next.hasNext(); ) {
       // Without a session, each of the notes would fail.
       servers.requireSession();
       try {
         done += copier.copyNext(next);
-        // Each server then lists all notes, so this happens less often when there are many.
-        if (done - published >= Math.max(PUBLISHED_TOGETHER, (present + done) / PUBLISHED_PART)) {
-          changes.notesAdded();
-          published = done;
+        if (done - logged >= LOGGED_NOTES) {
+ logged = done;
           LOGGER.info("Import of notes continues imported={} notes={}", done, toImport.size());
         }
         failures = 0;
@@ -390,18 +388,11 @@ public final class NoteImport implements Runnable {
 
   /** The notes that are not in the cluster, and can still be imported. */
   private List<NoteInfo> missing(Collection<NoteInfo> notes) throws IOException {
-    List<Entry> entries = Blocking.await(metadata.list(Keys.PATH_PREFIX));
-    Set<String> keys = entries.stream().map(Entry::getKey).collect(Collectors.toSet());
-    present = keys.size();
-    copier.avoid(
-        entries.stream()
-            .map(entry -> entry.getValue().getPath().getPath())
-            .collect(Collectors.toList()));
+    Blocking.await(metadata.get(Keys.NOTE_STORE));
     List<NoteInfo> missing = new ArrayList<>();
     for (NoteInfo note : notes) {
       String noteId = note.getId();
-      if (!keys.contains(Keys.path(noteId))
-          && !copier.isLeftBehind(noteId)
+      if (!copier.isLeftBehind(noteId)
           && copier.isNew(noteId)) {
         missing.add(note);
       }

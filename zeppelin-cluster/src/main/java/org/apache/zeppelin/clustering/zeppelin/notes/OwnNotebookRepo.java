@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.ClassFileVersion;
@@ -20,7 +21,6 @@ import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -31,6 +31,7 @@ import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.notebook.repo.NotebookRepoSettingsInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl;
+import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl.Revision;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
@@ -43,40 +44,22 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   private final OwnStorage storage;
   private final ZeppelinRelease zeppelin;
   private final NotebookRepo former;
-  private final Cluster cluster;
-  private final ThreadLocal<Save> saves = new ThreadLocal<>();
+  private final Supplier<NoteWriter> writer;
 
-  /** The parts of the cluster that exist after this server has joined. */
-  public interface Cluster {
 
-    NoteWriter writer();
 
-    /** The path of a note; empty if the tree does not have it. */
-    Optional<String> path(String noteId);
 
-    /** Commands that fail if the calling thread has lost the lock of the tree of notes. */
-    List<Command> requireLock();
-  }
-
-  /** A save by Zeppelin's {@code NoteManager} on one thread. */
-  private static final class Save {
-    private final Note note;
-    private boolean requested;
-
-    private Save(Note note) {
-      this.note = note;
-    }
-  }
 
   /**
    * @param former the storage that Zeppelin's settings name
+   * @param writer waits until this server has joined the cluster
    */
   public OwnNotebookRepo(
-      OwnStorage storage, ZeppelinRelease zeppelin, NotebookRepo former, Cluster cluster) {
+      OwnStorage storage, ZeppelinRelease zeppelin, NotebookRepo former, Supplier<NoteWriter> writer) {
     this.storage = storage;
     this.zeppelin = zeppelin;
     this.former = former;
-    this.cluster = cluster;
+    this.writer = writer;
   }
 
   /** The storage that Zeppelin's settings name. */
@@ -160,8 +143,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         Optional.ofNullable(subject)
             .filter(user -> !AuthenticationInfo.isAnonymous(user))
             .map(AuthenticationInfo::getUser);
-    cluster
-        .writer()
+    writer.get()
         .write(
             noteId,
             (session, claim) -> {
@@ -195,8 +177,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Adds a revision from the former storage to a note that is not in the tree yet. */
   void importRevision(String noteId, StoredRevision name, byte[] text) throws IOException {
-    cluster
-        .writer()
+    writer.get()
         .write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
   }
 
@@ -221,52 +202,26 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     return note;
   }
 
-  /**
-   * Call this before {@code NoteManager} saves a note on this thread. Since 0.11, it calls the
-   * storage under one lock for all notes. {@link #saveEnds} writes the note after that.
-   */
-  public void saveBegins(Note note) {
-    saves.set(new Save(note));
-  }
 
-  /**
-   * @param completed false if {@code NoteManager} has failed
-   */
-  public void saveEnds(Note note, boolean completed) throws IOException {
-    Save save = saves.get();
-    saves.remove();
-    if (completed && save != null && save.requested) {
-      write(note);
-    }
-  }
+
+
 
   @Override
   public void save(Note note, AuthenticationInfo subject) throws IOException {
-    Save save = saves.get();
-    if (save != null && save.note == note) {
-      save.requested = true;
-    } else {
-      write(note);
-    }
-  }
-
-  private void write(Note note) throws IOException {
-    String noteId = note.getId();
-    String path = cluster.path(noteId).orElse(note.getPath());
     if (note.isRemoved()) {
-      throw NoteSaves.removed(note);
+      throw ZeppelinTree.removed(note);
     }
-    cluster
-        .writer()
+    writer
+        .get()
         .write(
-            noteId,
+            note.getId(),
             (session, claim) -> {
               try {
-                storage.save(noteId, claim, path, note, () -> text(note));
+                storage.save(note.getId(), claim, note, () -> text(note));
               } catch (IOException e) {
                 throw new IOException(
                     "Note "
-                        + path
+                        + note.getPath()
                         + " was not saved: "
                         + e.getMessage()
                         + ". This server keeps your edits and tries again to save them",
@@ -274,6 +229,18 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
               }
             });
   }
+
+  /** Saves a note of the former storage, and adds it to the tree. */
+  void importNote(Note note) throws IOException {
+    writer
+        .get()
+        .write(
+            note.getId(),
+            (session, claim) ->
+                storage.importNote(note.getId(), claim, note.getPath(), text(note)));
+  }
+
+
 
   private static byte[] text(Note note) throws IOException {
     if (note.isRemoved()) {
@@ -285,24 +252,28 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   @Override
   public void move(String noteId, String notePath, String newNotePath, AuthenticationInfo subject)
       throws IOException {
-    storage.move(noteId, newNotePath, cluster.requireLock());
+    throw onlyInTheTree();
   }
 
   @Override
   public void move(String folderPath, String newFolderPath, AuthenticationInfo subject)
       throws IOException {
-    storage.moveFolder(folderPath, newFolderPath, cluster.requireLock());
+    throw onlyInTheTree();
   }
 
   @Override
   public void remove(String noteId, String notePath, AuthenticationInfo subject)
       throws IOException {
-    storage.remove(noteId, cluster.requireLock());
+    throw onlyInTheTree();
   }
 
   @Override
   public void remove(String folderPath, AuthenticationInfo subject) throws IOException {
-    storage.removeFolder(folderPath, cluster.requireLock());
+    throw onlyInTheTree();
+  }
+
+  private static IOException onlyInTheTree() {
+    return new IOException("Notes are moved and removed in the tree, and not in their storage");
   }
 
   @Override

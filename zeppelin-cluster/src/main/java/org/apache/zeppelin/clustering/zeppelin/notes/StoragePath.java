@@ -16,9 +16,7 @@ final class StoragePath {
 
   private static final String NOTE_FILE = ".zpln";
 
-  /**
-   * Long paths slow down each listing of the storage, and changes of the tree wait for the listing.
-   */
+  /** Each path is in the memory of all servers, and must fit into the name of a file. */
   private static final int MAX_PATH_BYTES = 1_000;
 
   private static final int MAX_LEVELS = 50;
@@ -42,6 +40,9 @@ final class StoragePath {
    */
   static void requireNote(String path) throws IOException {
     int name = path.lastIndexOf('/') + 1;
+    if (name == path.length()) {
+      throw new IOException("Invalid path '" + path + "': a note needs a name");
+    }
     requireLength(path);
     require(path, path.substring(name), MAX_NOTE_NAME_BYTES);
     requireFolder(path.substring(0, name));
@@ -65,17 +66,18 @@ final class StoragePath {
   }
 
   /**
-   * Checks the length of the paths that notes get when their folder moves.
+   * Checks the paths that notes get when their folder moves.
    *
    * @param notes the new paths of all notes in the folder
-   * @throws IOException if one of them is too long, with a message for the user
+   * @throws IOException if one of them is invalid or too long, with a message for the user
    */
   static void requireFolderMove(String from, String to, Collection<String> notes)
       throws IOException {
     if (isRemovalOrRestore(from, to)) {
-      return;
-    }
-    for (String path : notes) {
+ return;
+ }
+ requireFolder(to);
+ for (String path : notes) {
       if (isTooLong(path)) {
         throw new IOException(
             "Folder "
@@ -104,7 +106,7 @@ final class StoragePath {
   /**
    * @throws IOException if no folder of notes can have this path, with a message for the user
    */
-  static void requireFolder(String path) throws IOException {
+  private static void requireFolder(String path) throws IOException {
     for (String part : path.split("/")) {
       require(path, part, MAX_FOLDER_NAME_BYTES);
       if (part.endsWith(NOTE_FILE)) {

@@ -3,11 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
-import org.apache.zeppelin.clustering.notes.PathLocks;
-import org.apache.zeppelin.clustering.notes.TreeFollower;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -27,44 +28,42 @@ public final class ZeppelinNotes implements LocalNotes {
 
   private final NoteManager notes;
   private final NotebookRepo storage;
-  private final NoteFinder finder;
+  
   private final ZeppelinRelease zeppelin;
   private final Browsers browsers;
   private final TreeFollower tree;
-  private final PathLocks paths;
-  private final long waitMillis;
+ private final ZeppelinTree local;
+ private final Consumer<String> find;
   private final RecoveringRead kept;
   private final Recovery recovery;
 
   /**
-   * @param waitMillis longest wait while another server moves a note
+   * @param find adds a note to the list if another server has added it a moment ago
    */
   public ZeppelinNotes(
       NoteManager notes,
       NotebookRepo storage,
-      NoteFinder finder,
+      Consumer<String> find,
       ZeppelinRelease zeppelin,
       Browsers browsers,
       TreeFollower tree,
-      PathLocks paths,
-      long waitMillis,
+      ZeppelinTree local,
       RecoveringRead kept,
       Recovery recovery) {
     this.notes = notes;
     this.storage = storage;
-    this.finder = finder;
+    this.find = find;
     this.zeppelin = zeppelin;
     this.browsers = browsers;
     this.tree = tree;
-    this.paths = paths;
-    this.waitMillis = waitMillis;
+    this.local = local;
     this.kept = kept;
     this.recovery = recovery;
   }
 
   @Override
   public boolean exists(String noteId) throws IOException {
-    finder.find(notes, storage, noteId);
+    find.accept(noteId);
     return listed(noteId);
   }
 
@@ -75,25 +74,13 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public void followed(long index) {
-    tree.followed(index);
+    tree.follow(index);
   }
+
+
 
   @Override
-  public void reload(String noteId, long index) throws IOException {
-    tree.claimed(noteId, index);
-    try {
-      reload(noteId);
-    } catch (IOException e) {
-      // Another server may be moving the note.
-      if (!paths.enter(noteId, waitMillis)) {
-        throw e;
-      }
-      paths.exit(noteId);
-      reload(noteId);
-    }
-  }
-
-  void reload(String noteId) throws IOException {
+ public void reload(String noteId) throws IOException {
     try {
       zeppelin.withNote(
           notes,
@@ -129,18 +116,17 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public void place(String noteId) throws IOException {
-    String path = notes.getNotesInfo().get(noteId);
-    if (path != null) {
-      String folder = path.substring(0, path.lastIndexOf('/') + 1);
-      zeppelin.withNote(
-          notes,
-          noteId,
-          false,
-          note -> {
-            note.setPath(folder + note.getName());
-            return null;
-          });
+    Optional<Note> note = inMemory(noteId);
+    if (note.isPresent()) {
+      local.place(note.get());
     }
+  }
+
+  /** Returns a note that this server owns; empty if it is damaged or was removed. */
+  public Optional<Note> inMemory(String noteId) throws IOException {
+    return listed(noteId)
+        ? unlessDamaged(Optional.empty(), () -> zeppelin.withNote(notes, noteId, false, Optional::of))
+        : Optional.empty();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.javax.RestFilter;
 import org.apache.zeppelin.clustering.storage.FileNames;
@@ -91,6 +92,11 @@ final class Release010 implements ZeppelinRelease {
     } catch (InvocationTargetException e) {
       throw new IOException("Note " + note.getId() + " cannot be added", e.getCause());
     }
+  }
+
+  @Override
+  public List<Note> removedWithFolder(List<NoteManager.NoteNode> notes) {
+    return notes.stream().map(NoteManager.NoteNode::getRawNote).collect(Collectors.toList());
   }
 
   @Override

@@ -40,6 +40,12 @@ public interface ZeppelinRelease {
   /** Adds a note that the storage already has to Zeppelin's list. */
   void add(NoteManager notes, NoteInfo note) throws IOException;
 
+  /** Returns what {@code NoteManager.removeFolder} returns, for Zeppelin to clean up. */
+  default List<Note> removedWithFolder(List<NoteManager.NoteNode> notes) {
+    // Later releases do nothing for notes that have left the list.
+    return List.of();
+  }
+
   /**
    * Executes an action on a note. The note is read from the storage unless it is in memory.
    *

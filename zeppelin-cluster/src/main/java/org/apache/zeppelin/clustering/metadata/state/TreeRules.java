@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata.state;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+
+/**
+ * Applies the commands of the tree of notes, within a {@link CommandBatch}. A note has one path, and
+ * a path has one note.
+ *
+ * <p>With a shared storage, a move or removal also records where the file of the note may be
+ * ({@code file/}). A removed note then keeps its claim and its permissions until its owner has
+ * deleted the file: a Zeppelin that finds a file without permissions makes it public.
+ */
+final class TreeRules {
+
+  private final CommandBatch batch;
+  private final long index;
+
+  TreeRules(CommandBatch batch, long index) {
+    this.batch = batch;
+    this.index = index;
+  }
+
+  /** Returns the error in a command, independently of the state; empty if there is none. */
+  static Optional<String> faultOf(TreeCommand command) {
+    if (command.getStep() == null || command.getSubject() == null) {
+      return Optional.of("the change of the tree of notes is unknown to this release");
+    }
+    TreeStep step = command.getStep();
+    if (EnumSet.of(TreeStep.DRAFT, TreeStep.MOVE_NOTE, TreeStep.MOVE_FOLDER).contains(step)
+            && !command.isSetPath()
+        || step == TreeStep.DRAFT && !command.isSetSession()) {
+      return Optional.of("the path or the session of " + step + " is missing");
+    }
+    if (!isAboutFolder(command)) {
+      return Keys.faultOf(Keys.permission(command.getSubject()));
+    }
+    return NoteTree.folder(command.getSubject()).equals("/")
+        ? Optional.of("the top folder cannot be moved or removed")
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the keys that a command may change. Empty if they depend on the state, or include
+   * others than those of its note's path.
+   */
+  static Optional<List<String>> keys(TreeCommand command) {
+    String noteId = command.getSubject();
+    return isAboutFolder(command) || command.getStep() == TreeStep.REMOVE_NOTE
+        ? Optional.empty()
+        : Optional.of(List.of(Keys.path(noteId), Keys.draft(noteId), Keys.file(noteId)));
+  }
+
+  private static boolean isAboutFolder(TreeCommand command) {
+    return command.getStep() == TreeStep.MOVE_FOLDER || command.getStep() == TreeStep.REMOVE_FOLDER;
+  }
+
+  /** Returns null if the command was applied. */
+  Result apply(TreeCommand command) {
+    String subject = command.getSubject();
+    switch (command.getStep()) {
+      case DRAFT:
+        return draft(subject, NoteTree.normal(command.getPath()), command.getSession());
+      case STORED:
+        stored(subject);
+        return null;
+      case FOUND:
+        found(subject, command.getPath(), command.getVersion());
+        return null;
+      case MOVE_NOTE:
+        return moveNote(subject, NoteTree.normal(command.getPath()));
+      case REMOVE_NOTE:
+        return remove(tree().path(subject).isPresent() ? Set.of(subject) : Set.of(), null);
+      case MOVE_FOLDER:
+        return moveFolder(
+            NoteTree.folder(subject), NoteTree.folder(command.getPath()), command.getActor());
+      case REMOVE_FOLDER:
+        return remove(tree().in(subject).keySet(), command.getActor());
+      default:
+        throw new IllegalStateException("Unsupported step " + command.getStep());
+    }
+  }
+
+  private Result draft(String noteId, String path, String session) {
+    if (tree().noteAt(path).isPresent() || tree().path(noteId).isPresent() || isBehind(noteId)) {
+      return refusal(TreeRefusal.PATH_TAKEN, path);
+    }
+    return batch.put(Keys.draft(noteId), value(path), session);
+  }
+
+  private void stored(String noteId) {
+    Entry draft = batch.entries().get(Keys.draft(noteId));
+    if (draft != null) {
+      batch.delete(draft.getKey());
+      batch.put(Keys.path(noteId), draft.getValue(), null);
+    }
+  }
+
+  /**
+   * A note that the storage lacks keeps its permissions, because its file can come back.
+   *
+   * @param place null if the storage lacks the note
+   */
+  private void found(String noteId, String place, long version) {
+    Entry present = batch.entries().get(Keys.path(noteId));
+    if ((present == null ? 0 : present.getVersion()) != version
+        || tree().draftSession(noteId).isPresent()
+        || isBehind(noteId)) {
+      return;
+    }
+    if (place == null) {
+      batch.delete(Keys.path(noteId));
+      return;
+    }
+    String path = freePath(noteId, place);
+    batch.put(Keys.path(noteId), value(path), null);
+    if (!path.equals(place)) {
+      leaveFile(noteId, place);
+    }
+  }
+
+  private String freePath(String noteId, String wanted) {
+    String path = NoteTree.normal(wanted);
+    while (tree().noteAt(path).filter(other -> !other.equals(noteId)).isPresent()) {
+      path = NoteTree.normal(path + "_" + noteId);
+    }
+    return path;
+  }
+
+  private Result moveNote(String noteId, String path) {
+    if (tree().path(noteId).isEmpty()) {
+      return refusal(TreeRefusal.NOT_FOUND, "");
+    }
+    if (tree().noteAt(path).isPresent()) {
+      return refusal(TreeRefusal.PATH_TAKEN, path);
+    }
+    move(noteId, path);
+    return null;
+  }
+
+  /** The actor must also own the notes that are at the new path, unless that is the top folder. */
+  private Result moveFolder(String from, String to, Set<String> actor) {
+    NoteTree before = tree();
+    Map<String, String> notes = before.in(from);
+    if (notes.isEmpty()) {
+      return refusal(TreeRefusal.NOT_FOUND, "");
+    }
+    Set<String> touched = new HashSet<>(notes.keySet());
+    if (actor != null && !to.equals("/")) {
+      touched.addAll(before.in(to).keySet());
+    }
+    Result foreign = requireOwner(touched, actor);
+    if (foreign != null || from.equals(to)) {
+      return foreign;
+    }
+    for (Map.Entry<String, String> note : notes.entrySet()) {
+      String path = to + note.getValue().substring(from.length());
+      if (before.noteAt(path).filter(other -> !notes.containsKey(other)).isPresent()) {
+        return refusal(TreeRefusal.PATH_TAKEN, path);
+      }
+      move(note.getKey(), path);
+    }
+    return null;
+  }
+
+  private void move(String noteId, String path) {
+    leaveFile(noteId, tree().path(noteId).orElseThrow());
+    String session = tree().draftSession(noteId).orElse(null);
+    batch.put(session == null ? Keys.path(noteId) : Keys.draft(noteId), value(path), session);
+  }
+
+  private Result remove(Set<String> notes, Set<String> actor) {
+    Result refusal =
+        notes.isEmpty() ? refusal(TreeRefusal.NOT_FOUND, "") : requireOwner(notes, actor);
+    if (refusal != null) {
+      return refusal;
+    }
+    for (String noteId : new TreeSet<>(notes)) {
+      leaveFile(noteId, tree().path(noteId).orElseThrow());
+      batch.delete(Keys.path(noteId));
+      batch.delete(Keys.draft(noteId));
+      batch.delete(Keys.firing(noteId));
+      if (!isShared()) {
+        batch.delete(Keys.content(noteId));
+        batch.delete(Keys.note(noteId));
+        batch.delete(Keys.permission(noteId));
+      }
+    }
+    return null;
+  }
+
+  /** As in Zeppelin, everybody owns a note without owners. Returns null if the actor owns all. */
+  private Result requireOwner(Set<String> notes, Set<String> actor) {
+    long foreign = actor == null ? 0 : notes.stream().filter(id -> !owns(actor, id)).count();
+    return foreign == 0 ? null : refusal(TreeRefusal.NOT_OWNER, String.valueOf(foreign));
+  }
+
+  private boolean owns(Set<String> actor, String noteId) {
+    Entry permission = batch.entries().get(Keys.permission(noteId));
+    if (permission == null) {
+      return false;
+    }
+    List<String> owners = permission.getValue().getPermission().getOwners();
+    return owners.isEmpty() || owners.stream().anyMatch(actor::contains);
+  }
+
+  /** Changes the entry also if it has the place, so that the owner detects each move. */
+  private void leaveFile(String noteId, String place) {
+    if (isShared()) {
+      Entry former = batch.entries().get(Keys.file(noteId));
+      Set<String> places =
+          new LinkedHashSet<>(former == null ? List.of() : former.getValue().getFile().getPlaces());
+      places.add(place);
+      batch.put(Keys.file(noteId), EntryValue.file(new FileEntry(List.copyOf(places))), null);
+    }
+  }
+
+  /** Converts the entries after the format was raised. */
+  void convert(int former) {
+    if (batch.format().number() <= Format.TREE) {
+      return;
+    }
+    if (former == Format.TREE) {
+      // The import into own storage gives each note its path again, together with its content.
+      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX, Keys.FILE_PREFIX, Keys.STORAGE_LISTED)
+          .flatMap(prefix -> entries(prefix).stream())
+          .forEach(entry -> batch.delete(entry.getKey()));
+    } else if (former == Format.OWN_NOTES) {
+      for (Entry entry : entries(Keys.PATH_PREFIX)) {
+        String present = entry.getValue().getPath().getPath();
+        String path = freePath(entry.getKey().substring(Keys.PATH_PREFIX.length()), present);
+        if (!path.equals(present)) {
+          batch.put(entry.getKey(), value(path), null);
+        }
+      }
+    }
+  }
+
+  private List<Entry> entries(String prefix) {
+    List<Entry> found = new ArrayList<>();
+    batch.entries().tree().visitFrom(prefix, (key, e) -> key.startsWith(prefix) && found.add(e));
+    return found;
+  }
+
+  private NoteTree tree() {
+    return batch.entries().notes();
+  }
+
+  private boolean isShared() {
+    return !Format.hasOwnNotes(batch.format().number());
+  }
+
+  private boolean isBehind(String noteId) {
+    return batch.entries().get(Keys.file(noteId)) != null;
+  }
+
+  private static EntryValue value(String path) {
+    return EntryValue.path(new PathEntry(path));
+  }
+
+  private Result refusal(TreeRefusal reason, String detail) {
+    return new Result(ResultCode.REFUSED, index).setRefusal(reason).setMessage(detail);
+  }
+}

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.servers.Servers;
+
+/**
+ * Commits users' changes of the tree of notes. Each is one request, which the state machine applies
+ * or refuses as a whole. When a method returns, this server's list of notes has the change.
+ *
+ * <p>Any thread may call. The methods throw a {@link TreeRefusedException}, or an {@link
+ * IOException} with a message for the user.
+ */
+public final class ClusterTree {
+
+  /** A new cluster raises its format after the first heartbeats of all servers. */
+  private static final long FORMAT_WAIT_MILLIS = 4_000;
+
+  private static final long LISTING_WAIT_MILLIS = 10_000;
+  private static final long POLL_MILLIS = 50;
+  private static final long SESSION_WAIT_MILLIS = 4_000;
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final TreeFollower follower;
+  private final OpenNotes openNotes;
+  private final RetryingWriter retryingWriter;
+  private final int maxNotes;
+
+  /**
+   * @param maxNotes number of notes from which new ones are refused
+   */
+  public ClusterTree(
+      Metadata metadata,
+      Servers servers,
+      TreeFollower follower,
+      OpenNotes openNotes,
+      RetryingWriter retryingWriter,
+      int maxNotes) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.follower = follower;
+    this.openNotes = openNotes;
+    this.retryingWriter = retryingWriter;
+    this.maxNotes = maxNotes;
+  }
+
+  /**
+   * Adds a draft, which this server owns. Its first save keeps it in the tree.
+   *
+   * @param first returns, for a session, further commands for the same request
+   * @param load puts the note into memory
+   */
+  public void add(
+      String noteId, String path, Function<String, List<Command>> first, OwnerAction load)
+      throws IOException {
+    String session = session();
+    if (metadata.local().notes().size() >= maxNotes) {
+      throw new IOException(
+          "The note was not added: the cluster has "
+              + maxNotes
+              + " notes, which is the limit. Remove notes and empty the trash, or raise"
+              + " zeppelin.cluster.notes.max");
+    }
+    List<Command> commands = new ArrayList<>();
+    commands.add(
+        Command.tree(new TreeCommand(TreeStep.DRAFT, noteId).setPath(path).setSession(session)));
+    commands.addAll(first.apply(session));
+    openNotes.requests().adds(noteId);
+    boolean leftOver = true;
+    try {
+      Result result = openNotes.claimer().create(noteId, session, commands);
+      leftOver = result.getCode() == ResultCode.OK;
+      follow(result);
+      load.run();
+      leftOver = false;
+    } catch (MetadataException e) {
+      throw new IOException("The note cannot be added now: " + e.getMessage(), e);
+    } finally {
+      openNotes.claimer().created(noteId);
+      if (leftOver) {
+        // A request without an answer may have been committed.
+        openNotes.releaser().releaseNew(noteId);
+        retryingWriter.commit(
+            Keys.draft(noteId),
+            List.of(
+                EntryCommands.requireAbsent(Keys.path(noteId)),
+                Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, noteId))));
+      }
+    }
+  }
+
+  public void moveNote(String noteId, String path) throws IOException {
+    commit(new TreeCommand(TreeStep.MOVE_NOTE, noteId).setPath(path));
+  }
+
+  public void removeNote(String noteId) throws IOException {
+    commit(new TreeCommand(TreeStep.REMOVE_NOTE, noteId));
+  }
+
+  /**
+   * Moves all notes of a folder, also into a folder that has notes.
+   *
+   * @param actor the user and roles that must own the notes; empty if the user may change any note
+   */
+  public void moveFolder(String from, String to, Optional<Set<String>> actor) throws IOException {
+    commit(new TreeCommand(TreeStep.MOVE_FOLDER, from).setPath(to).setActor(actor.orElse(null)));
+  }
+
+  /**
+   * @param actor as for {@link #moveFolder}
+   */
+  public void removeFolder(String folder, Optional<Set<String>> actor) throws IOException {
+    commit(new TreeCommand(TreeStep.REMOVE_FOLDER, folder).setActor(actor.orElse(null)));
+  }
+
+  private void commit(TreeCommand change) throws IOException {
+    List<Command> commands = List.of(EntryCommands.requireSession(session()), Command.tree(change));
+    try {
+      follow(Blocking.await(metadata.commit(commands)));
+    } catch (MetadataUnavailableException e) {
+      throw new IOException(
+          "The list of notes may have been changed. Check it before you try again: "
+              + e.getMessage(),
+          e);
+    } catch (MetadataException e) {
+      throw unchangeable(e.getMessage());
+    }
+  }
+
+  private void follow(Result result) throws IOException {
+    if (result.isSetRefusal()) {
+      throw new TreeRefusedException(result.getRefusal(), result.getMessage());
+    }
+    if (result.getCode() != ResultCode.OK) {
+      throw unchangeable(
+          result.getCode() == ResultCode.NO_SESSION
+              ? "this server lost its connection to the cluster. Try again"
+              : "another request came first. Try again");
+    }
+    follower.follow(result.getIndex());
+  }
+
+  /** Returns this server's session when the tree can be changed. */
+  private String session() throws IOException {
+    try {
+      String session = servers.requireSession(SESSION_WAIT_MILLIS);
+      await(
+          () -> metadata.local().format().number() >= Format.TREE,
+          FORMAT_WAIT_MILLIS,
+          FirstFormat.OBSTACLE + ". Notes can be edited and run meanwhile");
+      await(
+          () -> follower.hasTree(metadata.local()),
+          LISTING_WAIT_MILLIS,
+          "the cluster is still listing the storage of notes. Try again in a moment");
+      return session;
+    } catch (MetadataException e) {
+      throw unchangeable(e.getMessage());
+    }
+  }
+
+  private static void await(BooleanSupplier ready, long millis, String otherwise)
+      throws IOException {
+    try {
+      for (long waited = 0; !ready.getAsBoolean(); waited += POLL_MILLIS) {
+        if (waited >= millis) {
+          throw unchangeable(otherwise);
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unchangeable("the request was interrupted. Try again");
+    }
+  }
+
+  private static IOException unchangeable(String reason) {
+    return new IOException("The list of notes cannot be changed now: " + reason);
+  }
+}

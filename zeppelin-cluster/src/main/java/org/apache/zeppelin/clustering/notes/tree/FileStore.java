@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The files of the notes in a shared storage. A file is named by id and path. Thread safe. */
+public interface FileStore {
+
+  /** The file of a note that has to follow a move or the removal. Immutable. */
+  final class Move {
+    private final String noteId;
+    private final List<String> from;
+    private final Optional<String> to;
+
+    public Move(String noteId, List<String> places, Optional<String> to) {
+      this.noteId = noteId;
+      this.from =
+          places.stream().filter(p -> !to.equals(Optional.of(p))).collect(Collectors.toList());
+      this.to = to;
+    }
+
+    public String noteId() {
+      return noteId;
+    }
+
+    /** Where the file is, unless it has followed already. The oldest place comes first. */
+    public List<String> from() {
+      return from;
+    }
+
+    /** Empty if the note was removed. */
+    public Optional<String> to() {
+      return to;
+    }
+  }
+
+  /** Returns the paths by note id. A file that is moved or replaced meanwhile can be missing. */
+  Map<String, String> list() throws IOException;
+
+  boolean exists(String noteId, String path);
+
+  /**
+   * Moves or deletes a file. Can be repeated.
+   *
+   * @param session under which this server has claimed the note
+   */
+  void move(String session, Move move) throws IOException;
+
+  /** Adds completed moves to the history of the storage, if it has one. Never throws. */
+  void record(List<Move> moves);
+}

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import com.google.common.collect.Lists;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.threads.StripedLocks;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the files of a shared storage follow the tree. A move or removal leaves the entry {@code
+ * file/<noteId>} with the places where the file may be. The owner of the note moves or deletes the
+ * file, and then deletes the entry. After a crash, the next owner finishes that.
+ *
+ * <p>A note without an owner is claimed for this: at once by the server that has changed the tree,
+ * otherwise by any server that sees no progress. Any thread may call.
+ */
+public final class SharedFiles implements MetadataListener {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(SharedFiles.class);
+
+  /** Notes that are claimed together. A user who opens one of them waits for all. */
+  private static final int MOVED_TOGETHER = 50;
+
+  private final Metadata metadata;
+  private final TreeFollower follower;
+  private final StorageListing listing;
+  private final OpenNotes openNotes;
+  private final FileStore store;
+  private final Executor executor;
+  private final StripedLocks locks = new StripedLocks();
+  private final AtomicBoolean woken = new AtomicBoolean();
+
+  // Accessed only by the executor.
+  private Map<String, Long> seen = Map.of();
+  private String reported = "";
+
+  /** Reads or writes the file of a note. */
+  @FunctionalInterface
+  public interface Use<T> {
+    /**
+     * @param path where the file is; empty if the note is not in the tree
+     */
+    T at(Optional<String> path) throws IOException;
+  }
+
+  /**
+   * @param executor has one thread, which also calls {@link #check}
+   */
+  public SharedFiles(
+      Metadata metadata,
+      TreeFollower follower,
+      StorageListing listing,
+      OpenNotes openNotes,
+      FileStore store,
+      Executor executor) {
+    this.metadata = metadata;
+    this.follower = follower;
+    this.listing = listing;
+    this.openNotes = openNotes;
+    this.store = store;
+    this.executor = executor;
+  }
+
+  /**
+   * Moves the file of a note to its path, and keeps it there during the action. This server must
+   * have claimed the note.
+   *
+   * @throws IOException with a message for the user
+   */
+  public <T> T use(String noteId, Use<T> action) throws IOException {
+    synchronized (locks.of(noteId)) {
+      MetadataView view = metadata.local();
+      if (!follower.hasTree(view)) {
+        return action.at(listing.find(noteId));
+      }
+      while (view.get(Keys.file(noteId)).isPresent()) {
+        move(view, List.of(noteId));
+        view = metadata.local();
+      }
+      follower.follow();
+      return action.at(view.notes().path(noteId));
+    }
+  }
+
+  /** Call this after a note was written. Keeps a new note in the tree. */
+  public void written(String noteId) throws IOException {
+    if (metadata.local().notes().draftSession(noteId).isPresent()) {
+      openNotes
+          .writer()
+          .write(
+              noteId,
+              (session, claim) -> commitEach(List.of(List.of(EntryCommands.stored(noteId), owned(noteId, claim)))));
+    }
+  }
+
+  /** Returns the path at which the file of a note can be read; empty if the tree has none. */
+  public Optional<String> find(String noteId) throws IOException {
+    MetadataView view = metadata.local();
+    if (!follower.hasTree(view)) {
+      return listing.find(noteId);
+    }
+    Optional<String> path = view.notes().path(noteId);
+    Optional<FileStore.Move> behind = path.flatMap(present -> pending(view, noteId));
+    if (behind.isEmpty()) {
+      return path;
+    }
+    if (openNotes.owners().owns(noteId)) {
+      // The history of a note begins at its present path.
+      return use(noteId, moved -> moved);
+    }
+    return behind.get().from().stream()
+        .filter(place -> store.exists(noteId, place))
+        .findFirst()
+        .or(() -> path);
+  }
+
+  private static Optional<FileStore.Move> pending(MetadataView view, String noteId) {
+    return view.get(Keys.file(noteId))
+        .map(entry -> entry.getValue().getFile().getPlaces())
+        .map(places -> new FileStore.Move(noteId, places, view.notes().path(noteId)));
+  }
+
+  /**
+   * Moves the files of notes that this server has claimed. An entry stays if its note was moved
+   * again meanwhile.
+   *
+   * @throws IOException if a file was not moved; the others were
+   */
+  private void move(MetadataView view, Collection<String> noteIds) throws IOException {
+    List<FileStore.Move> moved = new ArrayList<>();
+    List<List<Command>> done = new ArrayList<>();
+    IOException failure = null;
+    for (String noteId : noteIds) {
+      try {
+        Optional<FileStore.Move> move = pending(view, noteId);
+        if (move.isPresent()) {
+          openNotes
+              .writer()
+              .write(
+                  noteId,
+                  (session, claim) -> {
+                    store.move(session, move.get());
+                    moved.add(move.get());
+                    done.add(followed(view, move.get(), claim));
+                  });
+        }
+      } catch (IOException | RuntimeException e) {
+        failure =
+            new IOException(
+                "The file of note " + noteId + " cannot be moved or deleted: " + e.getMessage(), e);
+      }
+    }
+    store.record(moved);
+    commitEach(done);
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private static List<Command> followed(MetadataView view, FileStore.Move move, long claim) {
+    String noteId = move.noteId();
+    String key = Keys.file(noteId);
+    List<Command> commands = new ArrayList<>();
+    commands.add(EntryCommands.remove(key, EntryCommands.version(view.get(key))));
+    commands.add(owned(noteId, claim));
+    if (move.to().isEmpty()) {
+      commands.add(EntryCommands.remove(Keys.permission(noteId)));
+    }
+    return commands;
+  }
+
+  /** The requests can share a log entry. A conflict of a first command is no failure. */
+  private void commitEach(Collection<List<Command>> requests) throws IOException {
+    try {
+      for (CompletableFuture<Result> answer :
+          requests.stream().map(metadata::commit).collect(Collectors.toList())) {
+        Result result = Blocking.await(answer);
+        follower.follow(result.getIndex());
+        if (result.getCode() != ResultCode.OK && (result.getCode() != ResultCode.CONFLICT || result.getFailedCommand() > 0)) {
+          throw new IOException("This server no longer owns the note. Reload the page");
+        }
+      }
+    } catch (MetadataException e) {
+      throw new IOException("The note cannot be changed now: " + e.getMessage(), e);
+    }
+  }
+
+  private static Command owned(String noteId, long claim) {
+    return EntryCommands.requireVersion(Keys.note(noteId), claim);
+  }
+
+  /** Call this after this server has changed a folder. Does not block. */
+  public void folderChanged() {
+    executor.execute(() -> moveAll(true));
+  }
+
+  /** Finishes the moves that no server has worked on since the last call. */
+  public void check() {
+    Map<String, Long> behind = metadata.local().versions(Keys.FILE_PREFIX);
+    if (!behind.isEmpty() && behind.equals(seen)) {
+      moveAll(true);
+    }
+    seen = behind;
+  }
+
+  private void moveAll(boolean alsoUnowned) {
+    MetadataView view = metadata.local();
+    if (!follower.hasTree(view)) {
+      return;
+    }
+    List<String> unowned = new ArrayList<>();
+    for (String noteId : view.versions(Keys.FILE_PREFIX).keySet()) {
+      if (openNotes.owners().owns(noteId)) {
+        attempt(() -> use(noteId, path -> path));
+      } else if (alsoUnowned) {
+        unowned.add(noteId);
+      }
+    }
+    for (List<String> part : Lists.partition(unowned, MOVED_TOGETHER)) {
+      attempt(
+          () -> openNotes.claimer().whileUnused(part, claimed -> move(metadata.local(), claimed)));
+    }
+  }
+
+  private void attempt(OwnerAction action) {
+    try {
+      action.run();
+    } catch (IOException | RuntimeException e) {
+      if (!reported.equals(e.toString())) {
+        reported = e.toString();
+        LOGGER.warn("Files of notes have not followed the tree yet, retrying", e);
+      }
+    }
+  }
+
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (key.startsWith(Keys.FILE_PREFIX) && after.isPresent() && !woken.getAndSet(true)) {
+      executor.execute(
+          () -> {
+            woken.set(false);
+            moveAll(false);
+          });
+    }
+  }
+}

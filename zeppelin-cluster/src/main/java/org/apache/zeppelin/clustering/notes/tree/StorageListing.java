@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.notes.ProbeNote;
+import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.servers.Servers;
+
+/**
+ * Brings the files that others have added to a shared storage, moved or deleted there into the
+ * tree. It lists the storage without a lock, so each command is conditional on the entry that it has
+ * read. The first listing in format 4 creates the tree.
+ *
+ * <p>Before that, servers of earlier releases change the storage themselves, and this server's list
+ * of notes is its last listing. Any thread may call.
+ */
+public final class StorageListing implements MetadataListener {
+
+  private static final int COMMITTED_TOGETHER = 1_000;
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final TreeFollower follower;
+  private final StorageFence fence;
+  private final FileStore store;
+  private final FirstPermissions permissions;
+
+  /** Earlier releases publish a new note before they write its file, so one listing is too few. */
+  private final AtomicInteger listingsDue = new AtomicInteger();
+
+  /** Commits permissions for notes that have none. */
+  @FunctionalInterface
+  public interface FirstPermissions {
+    /**
+     * @param paths of all notes, by id
+     */
+    void commit(Map<String, String> paths) throws IOException;
+  }
+
+  public StorageListing(
+      Metadata metadata,
+      Servers servers,
+      TreeFollower follower,
+      StorageFence fence,
+      FileStore store,
+      FirstPermissions permissions) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.follower = follower;
+    this.fence = fence;
+    this.store = store;
+    this.permissions = permissions;
+  }
+
+  /**
+   * Compares the storage with the tree, and corrects the tree.
+   *
+   * @return the notes that were added
+   * @throws MetadataException if no majority is reachable
+   */
+  public synchronized Set<String> reload() throws IOException {
+    String session = servers.requireSession();
+    if (metadata.local().format().number() < Format.TREE) {
+      show();
+      return Set.of();
+    }
+    Map<String, String> first = store.list();
+    MetadataView view = metadata.latest();
+    Map<String, Optional<String>> found = differences(first, view);
+    if (!found.isEmpty()) {
+      // A note can have been added, moved or removed during the first listing.
+      found.entrySet().retainAll(differences(store.list(), view).entrySet());
+    }
+    Map<String, String> paths = view.notes().in("/");
+    // A listing has only one of the files with the same id.
+    found.keySet().removeIf(id -> paths.containsKey(id) && store.exists(id, paths.get(id)));
+    // A folder that is not mounted is empty.
+    fence.require(session);
+    Set<String> added = Set.copyOf(Sets.difference(found.keySet(), paths.keySet()));
+    found.forEach((noteId, path) -> paths.compute(noteId, (id, former) -> path.orElse(null)));
+    permissions.commit(paths);
+    commit(view, found);
+    return added;
+  }
+
+  /** Returns the place of each file that differs from its path; empty for a missing file. */
+  private static Map<String, Optional<String>> differences(
+      Map<String, String> listing, MetadataView view) {
+    Map<String, Optional<String>> found = new TreeMap<>();
+    listing.forEach((noteId, path) -> found.put(noteId, Optional.of(path)));
+    view.notes().forEachStored((noteId, path) -> found.putIfAbsent(noteId, Optional.empty()));
+    found
+        .entrySet()
+        .removeIf(
+            file ->
+                file.getValue().equals(view.notes().path(file.getKey()))
+                    || view.notes().draftSession(file.getKey()).isPresent()
+                    || view.get(Keys.file(file.getKey())).isPresent());
+    return found;
+  }
+
+  private void commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
+    List<Command> commands = new ArrayList<>();
+    // Missing files come first, because others can have their paths.
+    found.entrySet().stream()
+        .sorted(Comparator.comparing(file -> file.getValue().isPresent()))
+        .forEach(
+            file -> {
+              long version = EntryCommands.version(view.get(Keys.path(file.getKey())));
+              commands.add(
+                  EntryCommands.found(file.getKey(), version, file.getValue().orElse(null)));
+            });
+    if (!follower.hasTree(view)) {
+      EntryValue value = EntryValue.lock(new LockEntry(servers.id(), ""));
+      commands.add(Command.put(new PutCommand(Keys.STORAGE_LISTED, value)));
+    }
+    for (List<Command> part : Lists.partition(commands, COMMITTED_TOGETHER)) {
+      Result result = Blocking.await(metadata.commit(part));
+      if (result.getCode() != ResultCode.OK) {
+        throw new IOException("The tree of notes was not changed: " + result.getMessage());
+      }
+      follower.follow(result.getIndex());
+    }
+  }
+
+  /** Returns the path of a note's file while the metadata has no tree. */
+  public Optional<String> find(String noteId) throws IOException {
+    if (follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
+      show();
+    }
+    return follower.path(noteId);
+  }
+
+  /** Lists the storage if a server of an earlier release has changed it. Call this regularly. */
+  public void check() throws IOException {
+    if (listingsDue.get() > 0 && !follower.hasTree(metadata.local())) {
+      listingsDue.decrementAndGet();
+      show();
+    }
+  }
+
+  private synchronized void show() throws IOException {
+    Map<String, String> listing = new HashMap<>(store.list());
+    if (!listing.keySet().containsAll(follower.paths().keySet())) {
+      // Zeppelin deletes the file of a note before it renames the new one.
+      listing.putAll(store.list());
+    }
+    follower.show(listing);
+  }
+
+  @Override
+  public void published(long index, String topic, byte[] payload) {
+    if (topic.equals(ProbeNote.TREE_TOPIC)) {
+      listingsDue.set(2);
+    }
+  }
+
+  @Override
+  public void skippedTo(long index) {
+    listingsDue.set(2);
+  }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this server's list of notes equal to the tree in the metadata. A thread that needs a change
+ * applies it itself, so none waits for the listener of the log. Any thread may call.
+ */
+public final class TreeFollower implements MetadataListener {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(TreeFollower.class);
+
+  private final Metadata metadata;
+  private final LocalTree local;
+  private final boolean shared;
+
+  /** The tree that the list shows; null before the first one. */
+  private volatile NoteTree followed;
+
+  /**
+   * @param shared true if the notes are in a shared storage
+   */
+  public TreeFollower(Metadata metadata, LocalTree local, boolean shared) {
+    this.metadata = metadata;
+    this.local = local;
+    this.shared = shared;
+  }
+
+  /** False until the metadata has the paths of the notes that this server's storage has. */
+  public boolean hasTree(MetadataView view) {
+    return shared
+        ? view.read(Keys.STORAGE_LISTED, Entry::getVersion).isPresent()
+        : view.format().number() != Format.TREE;
+  }
+
+  /** The path of a note in this server's list. */
+  public Optional<String> path(String noteId) {
+    return Optional.ofNullable(local.paths().get(noteId));
+  }
+
+  /** Brings the list to the state that this server has applied. */
+  @SuppressWarnings("ReferenceEquality") // An unchanged tree is the same object.
+  public void follow() {
+    if (metadata.local().notes() == followed) {
+      return;
+    }
+    synchronized (this) {
+      MetadataView view = metadata.local();
+      NoteTree tree = view.notes();
+      if (tree == followed || !hasTree(view)) {
+        return;
+      }
+      Set<String> changed =
+          followed == null
+              ? Sets.union(local.paths().keySet(), tree.in("/").keySet())
+              : tree.changedSince(followed);
+      local.apply(Maps.toMap(changed, noteId -> visiblePath(view, noteId)));
+      followed = tree;
+    }
+  }
+
+  /** Only its own server lists a draft, because no other can read it. */
+  private Optional<String> visiblePath(MetadataView view, String noteId) {
+    Optional<String> author =
+        view.notes().draftSession(noteId).flatMap(view::session).map(Session::getOwner);
+    return author.orElse(metadata.serverId()).equals(metadata.serverId())
+        ? view.notes().path(noteId)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns when the list has followed the log up to the index.
+   *
+   * @throws MetadataException if this server does not receive the log in time
+   */
+  public void follow(long index) {
+    Blocking.await(metadata.applied(index));
+    follow();
+  }
+
+  /** Gives the list all changes that were committed before this call, if a majority is there. */
+  public void catchUp() {
+    try {
+      metadata.latest();
+    } catch (MetadataException e) {
+      LOGGER.info("Tree of notes may be out of date reason={}", e.getMessage());
+    }
+    follow();
+  }
+
+  /** Makes the list equal to a listing of the storage, unless the metadata has the tree. */
+  synchronized void show(Map<String, String> listing) {
+    if (!hasTree(metadata.local())) {
+      local.apply(
+          Maps.toMap(
+              Sets.union(local.paths().keySet(), listing.keySet()),
+              noteId -> Optional.ofNullable(listing.get(noteId))));
+    }
+  }
+
+  Map<String, String> paths() {
+    return local.paths();
+  }
+
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (after.or(() -> before).orElseThrow().getValue().isSetPath()
+        || key.equals(Keys.STORAGE_LISTED)) {
+      follow();
+    }
+  }
+}

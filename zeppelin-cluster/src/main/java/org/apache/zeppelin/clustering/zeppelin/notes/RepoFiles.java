@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.vfs2.FileObject;
+import org.apache.commons.vfs2.NameScope;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.notebook.NoteInfo;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
+import org.apache.zeppelin.notebook.repo.GitNotebookRepo;
+import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.eclipse.jgit.api.Git;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves and deletes the files of notes in Zeppelin's storages. It renames a file in a directory
+ * itself, because Zeppelin deletes the file at the new path first, also if the other one is missing.
+ * Thread safe.
+ */
+@TouchesZeppelin("move and delete the files of notes in a shared storage")
+public final class RepoFiles implements FileStore {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(RepoFiles.class);
+
+  private final StorageFence fence;
+  private final Map<NotebookRepo, FileObject> directories = new ConcurrentHashMap<>();
+  private final Map<NotebookRepo, Git> histories = new ConcurrentHashMap<>();
+  private volatile List<NotebookRepo> storages = List.of();
+
+  public RepoFiles(StorageFence fence) {
+    this.fence = fence;
+  }
+
+  /** Returns empty if the file is not in a file system of this machine. */
+  public static Optional<Path> local(FileObject file) throws IOException {
+    boolean local = file.getName().getScheme().equals("file") && File.separatorChar == '/';
+    return local ? Optional.of(Path.of(file.getName().getPathDecoded())) : Optional.empty();
+  }
+
+  /** Call this when a storage has found its directory on this machine. */
+  public void addDirectory(NotebookRepo storage, FileObject root) throws IOException {
+    fence.add(local(root).orElseThrow());
+    directories.put(storage, root);
+  }
+
+  /** Call this when Zeppelin has opened its storages. The first one counts. */
+  public void opened(List<NotebookRepo> all) {
+    storages = List.copyOf(all);
+  }
+
+  /** Returns whether all storages refuse notes from a server whose session has ended. */
+  public boolean areFenced() {
+    return !storages.isEmpty() && directories.keySet().containsAll(storages);
+  }
+
+  /** Returns the file of a note in a storage that is a directory of this machine. */
+  public Path file(NotebookRepo storage, String noteId, String path) throws IOException {
+    String name = storage.buildNoteFileName(noteId, path);
+    return local(directories.get(storage).resolveFile(name, NameScope.DESCENDENT)).orElseThrow();
+  }
+
+  @Override
+  public Map<String, String> list() throws IOException {
+    return Maps.transformValues(
+        storages.get(0).list(AuthenticationInfo.ANONYMOUS), NoteInfo::getPath);
+  }
+
+  @Override
+  public boolean exists(String noteId, String path) {
+    return exists(storages.get(0), noteId, path);
+  }
+
+  private boolean exists(NotebookRepo storage, String noteId, String path) {
+    try {
+      return directories.containsKey(storage)
+          ? !Files.notExists(file(storage, noteId, path))
+          : storage.get(noteId, path, AuthenticationInfo.ANONYMOUS) != null;
+    } catch (IOException | RuntimeException e) {
+      return e instanceof CorruptedNoteException;
+    }
+  }
+
+  @Override
+  public void move(String session, Move move) throws IOException {
+    fence.require(session);
+    move(storages.get(0), session, move);
+    for (NotebookRepo second : storages.subList(1, storages.size())) {
+      try {
+        move(second, session, move);
+      } catch (IOException | RuntimeException e) {
+        // As in Zeppelin, only the first storage must work.
+        LOGGER.warn("Note not moved in the second storage note={}", move.noteId(), e);
+      }
+    }
+  }
+
+  private void move(NotebookRepo storage, String session, Move move) throws IOException {
+    String noteId = move.noteId();
+    List<String> places = new ArrayList<>(Lists.reverse(move.from()));
+    places.removeIf(place -> !exists(storage, noteId, place));
+    boolean directory = directories.containsKey(storage);
+    if (!directory
+        && places.isEmpty()
+        && move.to().filter(path -> exists(storage, noteId, path)).isEmpty()) {
+      // A read that fails looks like a missing file. A listing fails instead.
+      Optional.ofNullable(storage.list(AuthenticationInfo.ANONYMOUS).get(noteId))
+          .map(NoteInfo::getPath)
+          .filter(move.from()::contains)
+          .ifPresent(places::add);
+    }
+    for (String place : places) {
+      if (directory) {
+        Path root = local(directories.get(storage)).orElseThrow();
+        Path to = move.to().isPresent() ? file(storage, noteId, move.to().get()) : null;
+        fence.move(session, root, file(storage, noteId, place), Optional.ofNullable(to));
+      } else if (move.to().isPresent()) {
+        storage.move(noteId, place, move.to().get(), AuthenticationInfo.ANONYMOUS);
+      } else {
+        storage.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
+      }
+    }
+  }
+
+  @Override
+  public void record(List<Move> moves) {
+    for (NotebookRepo storage : storages) {
+      if (!moves.isEmpty()
+          && storage instanceof GitNotebookRepo
+          && directories.containsKey(storage)) {
+        try {
+          commit(storage, moves);
+        } catch (IOException | RuntimeException e) {
+          LOGGER.warn("Move of notes not committed to Git notes={}", moves.size(), e);
+        }
+      }
+    }
+  }
+
+  private synchronized void commit(NotebookRepo storage, List<Move> moves) throws IOException {
+    Path root = local(directories.get(storage)).orElseThrow();
+    List<String> added = new ArrayList<>();
+    List<String> removed = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
+    for (Move move : moves) {
+      for (String place : move.from()) {
+        removed.add(root.relativize(file(storage, move.noteId(), place)).toString());
+      }
+      if (move.to().isPresent()) {
+        added.add(root.relativize(file(storage, move.noteId(), move.to().get())).toString());
+      }
+      lines.add(
+          move.to()
+              .map(path -> "Move note " + move.noteId() + " to " + path)
+              .orElse("Remove note " + move.noteId()));
+    }
+    if (!histories.containsKey(storage)) {
+      histories.put(storage, Git.open(root.toFile()));
+    }
+    // Users see the message in the history of each note, so it has no path of another one.
+    String message = lines.size() == 1 ? lines.get(0) : "Move or remove " + lines.size() + " notes";
+    GitRevision.commit(histories.get(storage), added, removed, message);
+  }
+}
