@@ -114,11 +114,11 @@ public class OidcIT extends CompanyLogin {
     cluster.script("start", "1");
     awaitReady(2);
 
-    Visitor ann = logIn("ann", url(1), url(1));
     Visitor bob = logIn("bob", url(1), url(1));
     Visitor visitor = new Visitor();
     expect(302, visitor.get(url(1) + FIRST_PAGE));
-    String note = noteForAnalysts(ann, 1);
+    // An upgraded server adds no note until all are upgraded.
+    String note = noteForAnalysts(logIn("ann", url(2), url(2)), 2);
     JsonObject ticket = ticket(bob, url(1));
     assertOpening("NOTE", url(2), ticket, note);
     for (Visitor known : List.of(bob, visitor)) {

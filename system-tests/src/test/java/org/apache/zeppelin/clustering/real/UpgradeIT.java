@@ -13,7 +13,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,6 +44,9 @@ public class UpgradeIT {
   private RealCluster bob;
   private String secret;
   private String scheduled;
+
+  /** Notes without an owner, for the time in which upgraded servers add none. */
+  private final Deque<String> spare = new ArrayDeque<>();
 
   /** The server that the working user's load balancer selects. */
   private volatile int entrance = 2;
@@ -109,6 +114,9 @@ public class UpgradeIT {
     Map<String, Object> before = state(1);
     JsonArray revisions = revisions(1);
     String busy = ann.note(1, "busy");
+    for (int i = 0; i < 10; i++) {
+      spare.add(ann.note(1, "spare/" + i));
+    }
     FutureTask<Void> user = new FutureTask<>(() -> work(busy));
     DaemonThreads.start("user", user);
     try {
@@ -120,7 +128,11 @@ public class UpgradeIT {
         awaitServers();
         step.after(server);
         awaitWork();
-        assertEquals("new", ann.run(server, "%sample echo new").success());
+        String note = spare.remove();
+        assertEquals("new", ann.run(server, note, ann.paragraph(server, note, "%sample echo new")).success());
+        if (server == 1) {
+          assertOnlyOlderServersChangeTheTree();
+        }
         assertKept(before, revisions);
       }
     } finally {
@@ -132,6 +144,28 @@ public class UpgradeIT {
       found.retainAll(accepted);
       assertEquals(accepted, found);
     }
+    ann.await("a new note", () -> ann.note(2, "after/new"), id -> true);
+    ann.put(1, "/notebook/" + secret + "/rename", Map.of("name", "/after/secret"));
+    for (int server = 1; server <= SERVERS; server++) {
+      String list = ann.get(server, "/notebook").toString();
+      for (String path : List.of("/after/new", "/after/secret", "/during/renamed", "/spare/7")) {
+        assertTrue(path + " in " + list, list.contains(path));
+      }
+      assertEquals(before, state(server));
+    }
+  }
+
+  private void assertOnlyOlderServersChangeTheTree() throws Exception {
+    Map<String, String> name = Map.of("name", "/refused", "notePath", "/refused");
+    String refusal = ann.call(1, "POST", "/notebook", name).body();
+    assertTrue(refusal, refusal.contains("Upgrade zeppelin-cluster on all servers"));
+    String note = ann.note(SERVERS, "during/added", "%md during");
+    ann.put(SERVERS, "/notebook/" + note + "/rename", Map.of("name", "/during/renamed"));
+    ann.await(
+        "the list of the upgraded server",
+        () -> ann.get(1, "/notebook").toString(),
+        list -> list.contains("/during/renamed"));
+    assertEquals(List.of("%md during"), texts(ann.get(1, "/notebook/" + note)));
   }
 
   private void lead(int server) throws Exception {
@@ -146,7 +180,7 @@ public class UpgradeIT {
   }
 
   private HttpResponse<String> configure() throws Exception {
-    String note = ann.note(1, "conf-" + accepted.size());
+    String note = spare.remove();
     String paragraph = ann.paragraph(1, note, "%sample.conf\nsize 5");
     return ann.call(1, "POST", "/notebook/run/" + note + "/" + paragraph, null);
   }
@@ -161,7 +195,7 @@ public class UpgradeIT {
     String ticket =
         roaming.get(1, "/security/ticket").getAsJsonObject().get("ticket").getAsString();
     for (int owner : List.of(1, SERVERS)) {
-      String note = ann.note(owner, "together-" + UUID.randomUUID());
+      String note = owner == 1 ? spare.remove() : ann.note(owner, "together-" + UUID.randomUUID());
       String paragraph = ann.paragraph(owner, note, "%sample echo started");
       assertEquals("started", ann.run(owner, note, paragraph).success());
       for (int server = 1; server <= SERVERS; server++) {

@@ -126,14 +126,9 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
         files.orElseThrow().check();
       }
       if (!loaded && (listing.isEmpty() || metadata.local().format().number() >= Format.TREE)) {
-        boolean converted = hasTree();
-        Set<String> added = compare();
-        loaded = true;
-        // Zeppelin has read the schedules of the notes that were in the list at its start.
-        for (String noteId : converted ? added : Set.<String>of()) {
-          member.cron().importedLater(noteId);
-        }
-      }
+        compare();
+ loaded = true;
+ }
     } catch (IOException | MetadataException e) {
       LOGGER.info("Tree of notes not compared with the storage, retrying reason={}", e.toString());
     }
@@ -154,13 +149,25 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
     }
   }
 
-  /** Returns the notes that were added. */
-  private Set<String> compare() throws IOException {
-    if (listing.isPresent()) {
-      return listing.get().reload();
+  private void compare() throws IOException {
+    if (listing.isEmpty()) {
+      member.access().adoptAll(metadata.latest().notes().in("/"));
+      return;
     }
-    member.access().adoptAll(metadata.latest().notes().in("/"));
-    return Set.of();
+    // Zeppelin has read the schedules of the notes that it listed at its start.
+    boolean converted = hasTree();
+    Set<String> added = listing.get().reload();
+    if (converted) {
+      added.forEach(noteId -> soon(() -> schedule(noteId)));
+    }
+  }
+
+  private void schedule(String noteId) {
+    try {
+      member.cron().importedLater(noteId);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Schedule of a new file not read note={}", noteId, e);
+    }
   }
 
   /** Adds a note to the list if another server has added it a moment ago. */
@@ -187,7 +194,10 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
     member.openNotes().moved(moved);
     member.openNotes().listChanged();
     member.access().noteList().changed();
-    removed.forEach(member.cron()::unschedule);
+    // A listing can miss a note that an earlier release is moving.
+    if (hasTree()) {
+      removed.forEach(member.cron()::unschedule);
+    }
   }
 
   @Override
