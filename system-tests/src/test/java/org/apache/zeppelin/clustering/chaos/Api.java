@@ -164,11 +164,12 @@ final class Api {
   /** Returns the list of objects at this path; null if the call fails. */
   List<JsonObject> list(int server, String path) throws InterruptedException {
     Answer answer = get(server, path);
-    if (!answer.ok() || answer.body() == null || !answer.body().isJsonArray()) {
+    JsonElement body = answer.ok() ? answer.body() : null;
+    if (body == null || !body.isJsonArray()) {
       return null;
     }
     List<JsonObject> objects = new ArrayList<>();
-    answer.body().getAsJsonArray().forEach(e -> objects.add(e.getAsJsonObject()));
+    body.getAsJsonArray().forEach(e -> objects.add(e.getAsJsonObject()));
     return objects;
   }
 }

@@ -52,6 +52,15 @@ final class Disturbances {
     return any(NETWORK::contains, from, to);
   }
 
+  /**
+   * Returns true if a fault during this time could delay a request for longer than a failover. A
+   * kill cannot.
+   */
+  boolean stalled(long from, long to) {
+    return network(from, to)
+        || any(kind -> kind.weight == Fault.Weight.HEAVY && kind != Fault.Kind.KILL, from, to);
+  }
+
   /** Returns true if connections were reset during this time. */
   boolean reset(long from, long to) {
     return any(EnumSet.of(Fault.Kind.RESET, Fault.Kind.REJECT)::contains, from, to);

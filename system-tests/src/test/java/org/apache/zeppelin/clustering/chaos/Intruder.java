@@ -26,9 +26,9 @@ import org.apache.zeppelin.clustering.real.AccessMatrix.Row;
  */
 final class Intruder {
 
-  private static final String PROMISE = "users without rights receive nothing from private notes";
+  static final String PROMISE = "users without rights receive nothing from private notes";
   private static final String REFUSALS = "requests of the intruder that were denied";
-  private static final String PASSWORD = "winter";
+  static final String PASSWORD = "winter";
   private static final long PAUSE_MILLIS = 120;
   private static final int CALL_SECONDS = 10;
 

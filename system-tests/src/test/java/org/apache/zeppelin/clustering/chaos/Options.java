@@ -16,6 +16,7 @@ final class Options {
   private static final int DEFAULT_NOTES = 1;
   private static final int MAX_PAUSE_FACTOR = 100;
   private static final int MAX_LARGE_NOTES = 10;
+  private static final int MANY_NOTES = 2_000;
   private static final int MAX_NOTES = 100_000;
 
   final List<Fault.Kind> kinds = new ArrayList<>();
@@ -24,6 +25,7 @@ final class Options {
   int servers = 3;
   int readers;
   int writers;
+  int organizers;
   int pauseFactor = 1;
   int notes = DEFAULT_NOTES;
   int largeNotes;
@@ -59,6 +61,9 @@ final class Options {
           break;
         case "--writers":
           options.writers = number(option, value(option, rest), MAX_READERS);
+          break;
+        case "--organizers":
+          options.organizers = number(option, value(option, rest), MAX_READERS);
           break;
         case "--pause-factor":
           options.pauseFactor = number(option, value(option, rest), MAX_PAUSE_FACTOR);
@@ -102,6 +107,14 @@ final class Options {
       options.kinds.addAll(possible);
     }
     return options;
+  }
+
+  /** The heap of a server. With many notes, it is Zeppelin's default. */
+  String heap() {
+    if (largeNotes > 0) {
+      return "-Xmx1500m";
+    }
+    return notes < MANY_NOTES ? "-Xmx384m" : "-Xmx1g";
   }
 
   /** JVM options of the servers. In a short trial, the better compiler costs more than it saves. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -27,6 +28,7 @@ final class ProcessWatch {
   private final Map<Long, String> seen = new HashMap<>();
   private final Set<String> told = new HashSet<>();
   private final Queue<ChangeLog.Death> deaths = new ConcurrentLinkedQueue<>();
+  private final Map<Long, String> paired = new ConcurrentHashMap<>();
   private Map<Long, String> living = Map.of();
   private final Map<String, Long> sideBySide = new HashMap<>();
 
@@ -76,8 +78,22 @@ final class ProcessWatch {
         Map<Long, String> both = new TreeMap<>(alive);
         both.values().retainAll(Set.of(group));
         findings.say("two processes of " + group + " have coexisted for long: " + both.keySet());
+        paired.putAll(both);
       }
     }
+  }
+
+  /** Tells what the metadata last said of each process that coexisted with another for long. */
+  void explainPairs(ChangeLog changes) {
+    Map<String, List<ChangeLog.Named>> entries = changes.processes();
+    paired.forEach(
+        (pid, group) ->
+            findings.say(
+                entries.getOrDefault(group, List.of()).stream()
+                    .filter(entry -> entry.pid == pid)
+                    .reduce((first, second) -> second)
+                    .map(last -> "the last entry of a coexisting process: " + last)
+                    .orElse("the coexisting process " + pid + " was never in the metadata")));
   }
 
   /**

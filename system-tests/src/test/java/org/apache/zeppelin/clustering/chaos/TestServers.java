@@ -152,6 +152,12 @@ final class TestServers {
     AgentJar.write(dir);
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);
+    List<String> logins = new ArrayList<>(Files.readAllLines(shiro));
+    for (int user = 1; user <= options.organizers; user++) {
+      String login = TreeClients.login(user) + " = " + TreeClients.PASSWORD + ", guest";
+      logins.add(logins.indexOf("[users]") + 1, login);
+    }
+    Files.write(shiro, logins);
     for (int n : all()) {
       Files.createDirectories(raftDir(n));
       disks.make(raftDir(n));
@@ -175,6 +181,10 @@ final class TestServers {
             "zeppelin.cluster.snapshot.threshold=" + Math.max(400, options.notes / 10),
             "zeppelin.cluster.note.idle.ms=20000")) {
       command.addAll(List.of("--set", setting));
+    }
+    if (options.organizers > 0) {
+      // Their notes are private from the first moment.
+      command.addAll(List.of("--set", "zeppelin.notebook.public=false"));
     }
     if (ownStorage()) {
       // The notes are on the same small disks as the metadata.
@@ -201,7 +211,7 @@ final class TestServers {
     String jvm = options.jvm() + " " + String.join(" ", network.jvmOptions());
     return Map.of(
         "ZEPPELIN_MEM",
-        options.largeNotes > 0 ? "-Xmx1500m" : "-Xmx384m",
+        options.heap(),
         "ZEPPELIN_JAVA_OPTS",
         jvm + " -javaagent:" + AgentJar.in(dir) + "=" + AGENT_PORT + ",changes,suspended",
         "ZEPPELIN_INTP_MEM",

@@ -58,6 +58,10 @@ final class Trial {
       throw new IOException("the servers did not form a cluster: see " + servers.dir());
     }
     findings.say("all servers are online");
+    List<Api> organizers = new ArrayList<>();
+    for (int user = 1; user <= options.organizers; user++) {
+      organizers.add(login(TreeClients.login(user), TreeClients.PASSWORD));
+    }
     MetadataClients metadata = new MetadataClients(servers, findings);
     Folders folders = new Folders(servers, ann, findings);
     EditClients edits = new EditClients(servers, ann, folders, notes, findings);
@@ -83,6 +87,10 @@ final class Trial {
     processes.start(steady);
     ReadClients readers = new ReadClients(options.readers, notes, findings);
     readers.start(steady, bob, options.seed);
+    TreeClients tree = new TreeClients(servers, findings);
+    if (!organizers.isEmpty()) {
+      tree.start(steady, organizers, options.seed);
+    }
     FootprintWatch footprints = new FootprintWatch(servers, findings);
     footprints.start(steady);
     Leader leader = new Leader(servers, ann);
@@ -113,7 +121,9 @@ final class Trial {
     ChangeLog changes = new ChangeLog(processes.deaths(), nemesis.disturbances());
     look(health, ann, processes, metadata, edits, runs, cron, changes);
     noteRuns.check(changes);
+    processes.explainPairs(changes);
     readers.check(ann);
+    tree.check(nemesis.disturbances());
     try {
       secrets.check();
       intruder.check();

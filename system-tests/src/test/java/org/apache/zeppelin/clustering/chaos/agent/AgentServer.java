@@ -28,7 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
 /**
  * Executes requests of the test clients on the metadata of this server. The keys are locks without
- * a session. Zeppelin uses only {@code lock/notes}, so changes of other locks have no effect on it.
+ * a session. The module does not use these keys, so their changes have no effect on it.
  *
  * <p>Requests and answers have one line each. {@code GET key}: {@code OK version value}, with
  * version 0 for an absent key. {@code PUT key value}: {@code OK}. {@code CAS key version value}:
