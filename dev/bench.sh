@@ -27,6 +27,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  typing in that note
   import         three new servers import the notes of one of them, three notes
                  with 30 MB each: duration, and edits meanwhile, compared with edits after it
+  tree           many notes of 3 kB, twenty open pages and 1 GB of heap: first start, list, read,
+                 create, rename, remove, rename of a folder, heap and restart; compared with one
+                 plain Zeppelin, which runs first. Prints each row at once
   schedules      three servers run notes that are all scheduled for the same second: time until the
                  last run has ended. Fails unless each note has run once, has its result and is
                  recorded as succeeded, and no process is left. The JVMs compile little
@@ -51,9 +54,10 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
 
-  --rounds N     number of rounds (default: 5; failover: 10; cost: 1); for team, the minutes with
-                 pauses (default: 60); for import, the number of notes (default: 20000); the same
-                 for schedules (default: 1000); for run, the number of paragraphs
+  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9); for team, the
+                 minutes with pauses (default: 60); for import, the number of notes (default:
+                 20000); the same for schedules (default: 1000); for run, the number of paragraphs
+  --notes N,N    with tree: the numbers of notes (default: 2000,20000,100000)
   --processes PERCENT  with schedules: share of the notes that start an interpreter process
                  (default: 100); the others have a %conf paragraph
   --seconds N    with busy: how long the users work (default: 240)
@@ -80,6 +84,7 @@ rounds=''
 form=text
 module=''
 rows=''
+notes=''
 tls=false
 shared=false
 processes=''
@@ -99,6 +104,7 @@ case $what in
   warm) rounds=5 ;;
   failover) rounds=10 ;;
   cost) rounds=1 ;;
+  tree) rounds=9 ;;
   team) rounds=60 ;;
   busy) rounds=240 ;;
   run) rounds=1000 ;;
@@ -130,6 +136,12 @@ while (($#)); do
       [[ $what == schedules ]] || fail "--processes can be used only with schedules"
       [[ ${2:-} =~ ^(100|[1-9]?[0-9])$ ]] || fail "--processes needs a percentage from 0 to 100"
       processes=$2
+      shift
+      ;;
+    --notes)
+      [[ $what == tree ]] || fail "--notes can be used only with tree"
+      [[ ${2:-}, =~ ^([1-9][0-9]{2,5},)+$ ]] || fail "--notes needs numbers from 100 to 999999"
+      notes=$2
       shift
       ;;
     --module)
@@ -177,6 +189,7 @@ fi
 [[ -z $processes ]] || option=("$processes")
 [[ -z $module ]] || option=("$module")
 [[ -z $rows ]] || option=("$rows")
+[[ -z $notes ]] || option=("$notes")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
+import org.apache.zeppelin.clustering.real.TreeBench;
 import org.apache.zeppelin.clustering.real.WarmBench;
 
 /** Entry point of dev/bench.sh, whose --help describes the benchmarks. */
@@ -27,8 +28,8 @@ public final class Main {
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
    *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
-   *     rows for {@code start}, {@code --shared-storage} for {@code notes}, or a percentage for
-   *     {@code schedules}
+   *     rows for {@code start}, {@code --shared-storage} for {@code notes}, a percentage for {@code
+   *     schedules}, or numbers of notes for {@code tree}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -54,6 +55,9 @@ public final class Main {
         break;
       case "import":
         new ImportBench(dir, rounds, report).run();
+        break;
+      case "tree":
+        new TreeBench(dir, rounds, report).run(option.orElse("2000,20000,100000"));
         break;
       case "schedules":
         new SchedulesBench(dir, rounds, Integer.parseInt(option.orElse("100")), report).run();
