@@ -2,11 +2,12 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,9 @@ import java.util.stream.Collectors;
 
 /**
  * Changes folders of notes through random servers while {@link NoteEditors} edit the notes. After
- * each change, every server must list each note once at the expected path, and the storage must
- * have one file for it.
+ * each change, every server must list each note once at the expected path, and return no removed
+ * note. A shared storage must have one file for each note; with own storage, a backup at the end
+ * must.
  */
 final class FolderTrial {
 
@@ -27,6 +29,10 @@ final class FolderTrial {
   private static final int SERVERS = 3;
   private static final int FOLDERS = 3;
   private static final int NOTES_PER_FOLDER = 2;
+  private static final long LIMIT_SECONDS = 60;
+  private static final long POLL_MILLIS = 25;
+  private static final int PROGRESS_ROUNDS = 20;
+  private static final List<String> SPELLINGS = List.of("%s", "/%s", "%s/", "//%s");
 
   private enum Change {
     RENAME,
@@ -44,7 +50,7 @@ final class FolderTrial {
 
   private final RealCluster owner;
   private final RealCluster stranger;
-  private final StoredNotes storage;
+  private final boolean shared;
   private final NoteEditors editors;
   private final Random random;
   private final List<Browser> browsers = new ArrayList<>();
@@ -53,18 +59,21 @@ final class FolderTrial {
   /** Expected path of each note, by note id. */
   private final Map<String, String> expected = new TreeMap<>();
 
+  /** The expected paths before the last change. */
+  private final Map<String, String> checked = new TreeMap<>();
+
   private int names;
 
   /**
    * @param owner client of the user who owns all notes
    * @param stranger client of a user without rights on them
-   * @param notebook folder of the storage
+   * @param shared true if the servers share a directory of notes
    */
-  FolderTrial(RealCluster owner, RealCluster stranger, Path notebook, long seed)
+  FolderTrial(RealCluster owner, RealCluster stranger, boolean shared, long seed)
       throws IOException, InterruptedException {
     this.owner = owner;
     this.stranger = stranger;
-    this.storage = new StoredNotes(notebook);
+    this.shared = shared;
     this.random = new Random(seed);
     this.editors = new NoteEditors(owner, SERVERS, seed);
     for (int server = 1; server <= SERVERS; server++) {
@@ -78,6 +87,7 @@ final class FolderTrial {
    * @return how many changes and edits were made
    */
   String run(int rounds) throws Exception {
+    long begin = System.nanoTime();
     try {
       for (int round = 1; round <= rounds; round++) {
         populate();
@@ -87,14 +97,74 @@ final class FolderTrial {
           done.merge(change, 1, Integer::sum);
           check(step);
         }
+        if (round % PROGRESS_ROUNDS == 0) {
+          System.out.printf("round %d after %.1f s%n", round, (System.nanoTime() - begin) / 1e9);
+        }
       }
       editors.stop();
       check("after the last edit");
+      checkFiles("after the last edit");
+      for (String spelling : SPELLINGS) {
+        trySpelling(spelling);
+      }
+      checkFiles("after the spellings");
       return done + ", " + editors;
     } finally {
       editors.stop();
       browsers.forEach(Browser::close);
     }
+  }
+
+  /** Renames, trashes, restores and removes folders with this spelling of their paths. */
+  private void trySpelling(String spelling) throws Exception {
+    spell(spelling, "FOLDER_RENAME", anyFolder(), newName());
+    String folder = anyFolder();
+    spell(spelling, "MOVE_FOLDER_TO_TRASH", folder, TRASH + folder);
+    folder = anyFolder();
+    say("MOVE_FOLDER_TO_TRASH", folder.substring(1), null);
+    move(folder, TRASH + folder);
+    check("before a folder is restored");
+    spell(spelling, "RESTORE_FOLDER", TRASH + folder, folder);
+    spell(spelling, "REMOVE_FOLDER", anyFolder(), null);
+  }
+
+  private String anyFolder() throws Exception {
+    populate();
+    check("before a change with another spelling");
+    return any(folders());
+  }
+
+  /**
+   * Requires the usual result, or an error and no change.
+   *
+   * @param to null if the folder is removed
+   */
+  private void spell(String spelling, String operation, String from, String to) throws Exception {
+    String id = String.format(spelling, from.substring(1));
+    String step = operation + " of " + id;
+    Map<String, String> before = Map.copyOf(expected);
+    Browser browser = any(browsers);
+    int errors = errors(browser);
+    say(browser, operation, id, to == null ? null : String.format(spelling, to.substring(1)));
+    if (to == null) {
+      remove(from);
+    } else {
+      move(from, to);
+    }
+    await(
+        step + ": " + expected + " or an error",
+        () -> list(owner, 1),
+        listed -> listed.equals(expected) || errors(browser) > errors);
+    if (errors(browser) > errors) {
+      System.out.println(step + " was refused");
+      expected.clear();
+      expected.putAll(before);
+    }
+    check(step);
+  }
+
+  private static int errors(Browser browser) {
+    return browser.heard("ERROR_INFO").size() + browser.heard("AUTH_INFO").size();
   }
 
   private void populate() throws IOException, InterruptedException {
@@ -105,6 +175,7 @@ final class FolderTrial {
         int server = server();
         String note = owner.note(server, path.substring(1));
         expected.put(note, path);
+        checked.put(note, path);
         editors.add(note, owner.paragraph(server, note, NoteEditors.text(0)));
       }
     }
@@ -198,10 +269,14 @@ final class FolderTrial {
   }
 
   private void say(String operation, String id, String name) {
+    say(any(browsers), operation, id, name);
+  }
+
+  private static void say(Browser browser, String operation, String id, String name) {
     JsonObject data = new JsonObject();
     data.addProperty("id", id);
     data.addProperty("name", name);
-    any(browsers).say(operation, data);
+    browser.say(operation, data);
   }
 
   private boolean move(String from, String to) {
@@ -219,14 +294,53 @@ final class FolderTrial {
   private void check(String step) throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      owner.await(step + ": list of server " + server, () -> list(owner, asked), expected::equals);
+      await(step + ": list of server " + server, () -> list(owner, asked), expected::equals);
       assertEquals(step + ": notes in the list of a stranger", Map.of(), list(stranger, server));
     }
+    for (String note : checked.keySet()) {
+      if (!expected.containsKey(note)) {
+        checkRemoved(step, note);
+      } else if (!shared && !expected.get(note).equals(checked.get(note))) {
+        checkText(step, note);
+      }
+    }
+    checked.clear();
+    checked.putAll(expected);
+    if (shared) {
+      checkFiles(step);
+    }
+  }
+
+  private void checkRemoved(String step, String note) throws IOException, InterruptedException {
+    for (int server = 1; server <= SERVERS; server++) {
+      assertNotEquals(
+          step + ": status of the removed note " + note + " on server " + server,
+          200,
+          owner.call(server, "GET", "/notebook/" + note, null).statusCode());
+    }
+  }
+
+  private void checkText(String step, String note) throws IOException, InterruptedException {
+    int acknowledged = editors.acknowledged().getOrDefault(note, 0);
+    // Not by the seed, so that the changes are the same with each storage.
+    int server = 1 + Math.floorMod(step.hashCode(), SERVERS);
+    String text = owner.call(server, "GET", "/notebook/" + note, null).body();
+    assertTrue(
+        step + ": server " + server + " lacks edit " + acknowledged + ": " + text,
+        NoteEditors.editIn(text) >= acknowledged);
+  }
+
+  private void checkFiles(String step) throws IOException, InterruptedException {
     Map<String, Integer> acknowledged = editors.acknowledged();
-    owner.await(
+    await(
         step + ": the expected files",
-        () -> storage.differences(expected, acknowledged),
+        () -> new StoredNotes(owner.storedNotes(1)).differences(expected, acknowledged),
         List::isEmpty);
+  }
+
+  private <T> void await(String what, ZeppelinClient.Question<T> question, Predicate<T> fits)
+      throws IOException, InterruptedException {
+    owner.await(what, LIMIT_SECONDS, POLL_MILLIS, question, fits);
   }
 
   private static Map<String, String> list(RealCluster user, int server)

@@ -19,16 +19,21 @@ public class FoldersIT {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   @Test
+  public void eachNoteIsStoredOnceInOwnStorage() throws Exception {
+    changeFolders("own", "GitNotebookRepo");
+  }
+
+  @Test
   public void eachNoteIsStoredOnceInPlainFiles() throws Exception {
-    changeFolders("org.apache.zeppelin.notebook.repo.VFSNotebookRepo");
+    changeFolders("shared", "VFSNotebookRepo");
   }
 
   @Test
   public void eachNoteIsStoredOnceWithGit() throws Exception {
-    changeFolders("org.apache.zeppelin.notebook.repo.GitNotebookRepo");
+    changeFolders("shared", "GitNotebookRepo");
   }
 
-  private void changeFolders(String storage) throws Exception {
+  private void changeFolders(String storage, String repository) throws Exception {
     Path shiro = folder.newFile("shiro.ini").toPath();
     Logins.write(shiro);
     Path dir = folder.newFolder("cluster").toPath();
@@ -36,18 +41,19 @@ public class FoldersIT {
         RealCluster.up(
             dir,
             SERVERS,
-            "--shared-storage",
+            "--set",
+            "zeppelin.cluster.notes.storage=" + storage,
             "--shiro",
             shiro.toString(),
             "--set",
             "zeppelin.notebook.public=false",
             "--set",
-            "zeppelin.notebook.storage=" + storage)) {
+            "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo." + repository)) {
       RealCluster ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
       RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
       ann.awaitOnline(SERVERS);
-      String did = new FolderTrial(ann, bob, dir.resolve("notebook"), SEED).run(ROUNDS);
-      System.out.println(ROUNDS + " rounds, seed " + SEED + ", " + storage + ": " + did);
+      String did = new FolderTrial(ann, bob, storage.equals("shared"), SEED).run(ROUNDS);
+      System.out.printf("%d rounds, seed %d, %s %s: %s%n", ROUNDS, SEED, storage, repository, did);
     }
   }
 }
