@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.javax;
 
+import com.google.gson.Gson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import javax.inject.Provider;
@@ -50,6 +53,13 @@ public final class RestFilter extends AbstractContainerLifecycleListener
 
   private static final String PREFIX = "cluster/";
 
+  /** Property of a request: the module's message about its failure. */
+  private static final String REASON = "zeppelin-cluster.reason";
+
+  /** Since 0.12, Zeppelin answers each exception with this text. */
+  private static final String NO_REASON =
+      "{\"status\":\"error\",\"message\":\"Internal server error\"}";
+
   private final Provider<AuthenticationService> authentication;
 
   /**
@@ -79,8 +89,23 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && event.getType() == RequestEvent.Type.FINISHED) {
         cluster.rest().handled();
+      } else if (event.getType() == RequestEvent.Type.ON_EXCEPTION) {
+        reason(event.getException())
+            .ifPresent(text -> event.getContainerRequest().setProperty(REASON, text));
       }
     };
+  }
+
+  /** The module's {@link IOException}s have messages for the user. */
+  private static Optional<String> reason(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof IOException
+          && cause.getStackTrace().length > 0
+          && cause.getStackTrace()[0].getClassName().contains(".zeppelin.clustering.")) {
+        return Optional.ofNullable(cause.getMessage());
+      }
+    }
+    return Optional.empty();
   }
 
   @Override
@@ -179,6 +204,10 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.setStatus(unsaved.status());
       response.setEntity(unsaved.json());
       response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, unsaved.contentType());
+    }
+    if (NO_REASON.equals(response.getEntity()) && request.getProperty(REASON) != null) {
+      response.setEntity(
+          new Gson().toJson(Map.of("status", "error", "message", request.getProperty(REASON))));
     }
     int sent = cluster.rest().sentStatus(response.getStatus());
     if (cluster.caller() == null) {
