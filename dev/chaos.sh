@@ -27,7 +27,7 @@ servers.
   --minutes N       continue with the following seeds until this time has passed
   --servers N       3, 5, 7 or 9 (default: 3)
   --readers N       additional browsers that open and read notes (default: 0)
-  --organizers N  users with logins who change private notes and folders (default: 0)
+  --organizers N    users with logins who change private notes and folders (default: 0)
   --writers N       additional users who edit these notes (default: 0)
   --pause-factor N  the usual clients pause N times as long, but not the readers and writers; for
                     a machine that would be overloaded (default: 1)

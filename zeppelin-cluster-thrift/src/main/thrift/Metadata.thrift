@@ -254,7 +254,8 @@ struct PathEntry {
 
 /**
  * The file of a note in a shared storage has not followed a move or the removal of the note. Key
- * `file/<noteId>`. The owner of the note deletes the entry when the file has followed.
+ * `file/<noteId>`. The owner of the note deletes the entry when the file has followed. After a change
+ * to own storage, the entry has the path for the import instead; no path if the note was removed.
  */
 struct FileEntry {
   /** Former paths of the note. The file is at one of them, or at the present path. */

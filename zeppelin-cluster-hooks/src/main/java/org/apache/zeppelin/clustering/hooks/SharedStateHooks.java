@@ -54,6 +54,11 @@ final class SharedStateHooks {
             .in("notebook.repo.GitNotebookRepo")
             .method("checkpoint", STRING, STRING, STRING, subject)
             .advice("StorageHooks$Checkpoint"));
+    hooks.add(
+        Hook.forPurpose("save a restored revision once, like any other text")
+            .in("notebook.repo.GitNotebookRepo")
+            .method("setNoteRevision", STRING, STRING, STRING, subject)
+            .advice("StorageHooks$Revert"));
     for (String method : List.of("get", "revisionHistory", "setNoteRevision", "checkpoint")) {
       hooks.add(
           Hook.forPurpose("find a file that has not followed its note yet (" + method + ")")

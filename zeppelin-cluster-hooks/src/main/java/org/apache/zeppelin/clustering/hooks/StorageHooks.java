@@ -181,6 +181,31 @@ final class StorageHooks {
     }
   }
 
+  static final class Revert {
+    private Revert() {}
+
+    /** Zeppelin would write the file while it moves. {@code Notebook} saves the note afterwards. */
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static Note[] enter(
+        @Advice.This NotebookRepoWithVersionControl storage,
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) String notePath,
+        @Advice.Argument(2) String revision,
+        @Advice.Argument(3) AuthenticationInfo subject)
+        throws IOException {
+      return ClusterHooks.cluster() == null
+          ? null
+          : new Note[] {storage.get(noteId, notePath, revision, subject)};
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter Note[] read, @Advice.Return(readOnly = false) Note result) {
+      if (read != null) {
+        result = read[0];
+      }
+    }
+  }
+
   static final class Checkpoint {
     private Checkpoint() {}
 

@@ -97,6 +97,12 @@ public final class StorageFence {
     // A second attempt could create the directory after the session has ended.
     if (!admitted.contains(session)) {
       for (Path storage : storages) {
+        if (!admitted.isEmpty() && !Files.isDirectory(storage.resolve(DIRECTORY))) {
+          throw new IOException(
+              "The directory of notes has lost its "
+                  + DIRECTORY
+                  + ". Mount it again, or restart this server");
+        }
         Files.createDirectories(directory(storage, session));
       }
       admitted.add(session);

@@ -242,7 +242,13 @@ final class TreeRules {
     }
     if (former == Format.TREE) {
       // The import into own storage gives each note its path again, together with its content.
-      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX, Keys.FILE_PREFIX, Keys.STORAGE_LISTED)
+      // If its file has not followed, the entry has the path for the import; none after a removal.
+      for (Entry entry : entries(Keys.FILE_PREFIX)) {
+        Optional<String> path = tree().path(entry.getKey().substring(Keys.FILE_PREFIX.length()));
+        FileEntry wanted = new FileEntry(path.map(List::of).orElse(List.of()));
+        batch.put(entry.getKey(), EntryValue.file(wanted), null);
+      }
+      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX, Keys.STORAGE_LISTED)
           .flatMap(prefix -> entries(prefix).stream())
           .forEach(entry -> batch.delete(entry.getKey()));
     } else if (former == Format.OWN_NOTES) {
@@ -271,7 +277,7 @@ final class TreeRules {
   }
 
   private boolean isBehind(String noteId) {
-    return batch.entries().get(Keys.file(noteId)) != null;
+    return isShared() && batch.entries().get(Keys.file(noteId)) != null;
   }
 
   private static EntryValue value(String path) {

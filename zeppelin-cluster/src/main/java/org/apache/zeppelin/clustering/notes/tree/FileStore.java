@@ -43,12 +43,19 @@ public interface FileStore {
 
   boolean exists(String noteId, String path);
 
+  /** Checks that a note can have a file at the path. The exception has a message for the user. */
+  void requireName(String noteId, String path) throws IOException;
+
+  /** True if all storages are directories, in which the module itself writes the files. */
+  boolean areFenced();
+
   /**
    * Moves or deletes a file. Can be repeated.
    *
    * @param session under which this server has claimed the note
+   * @return false if a file of a removed note may be left
    */
-  void move(String session, Move move) throws IOException;
+  boolean move(String session, Move move) throws IOException;
 
   /** Adds completed moves to the history of the storage, if it has one. Never throws. */
   void record(List<Move> moves);

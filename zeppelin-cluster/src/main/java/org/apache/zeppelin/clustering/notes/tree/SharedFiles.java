@@ -53,9 +53,10 @@ public final class SharedFiles implements MetadataListener {
   private final StripedLocks locks = new StripedLocks();
   private final AtomicBoolean woken = new AtomicBoolean();
 
-  // Accessed only by the executor.
-  private Map<String, Long> seen = Map.of();
-  private String reported = "";
+  private volatile String reported = "";
+
+ /** Accessed only by the executor. */
+ private Map<String, Long> seen = Map.of();
 
   /** Reads or writes the file of a note. */
   @FunctionalInterface
@@ -97,7 +98,17 @@ public final class SharedFiles implements MetadataListener {
         return action.at(listing.find(noteId));
       }
       while (view.get(Keys.file(noteId)).isPresent()) {
-        move(view, List.of(noteId));
+        try {
+          move(view, List.of(noteId));
+        } catch (IOException e) {
+          // A file that cannot be moved must not stop the saves of its note.
+          Optional<String> place = pending(view, noteId).flatMap(this::formerPlace);
+          if (place.isEmpty() || !store.areFenced()) {
+            throw e;
+          }
+          report(e);
+          return action.at(place);
+        }
         view = metadata.local();
       }
       follower.follow();
@@ -131,10 +142,19 @@ public final class SharedFiles implements MetadataListener {
       // The history of a note begins at its present path.
       return use(noteId, moved -> moved);
     }
-    return behind.get().from().stream()
-        .filter(place -> store.exists(noteId, place))
-        .findFirst()
-        .or(() -> path);
+    return formerPlace(behind.get()).or(() -> path);
+  }
+
+  /** Empty if the file is at no former place, or if the note was removed. */
+  private Optional<String> formerPlace(FileStore.Move move) {
+    return move.from().stream()
+        .filter(place -> move.to().isPresent() && store.exists(move.noteId(), place))
+        .findFirst();
+  }
+
+  /** The storages behind this object. */
+  public FileStore store() {
+    return store;
   }
 
   private static Optional<FileStore.Move> pending(MetadataView view, String noteId) {
@@ -162,9 +182,9 @@ public final class SharedFiles implements MetadataListener {
               .write(
                   noteId,
                   (session, claim) -> {
-                    store.move(session, move.get());
-                    moved.add(move.get());
-                    done.add(followed(view, move.get(), claim));
+                    boolean gone = store.move(session, move.get()) && move.get().to().isEmpty();
+ moved.add(move.get());
+ done.add(followed(view, noteId, claim, gone));
                   });
         }
       } catch (IOException | RuntimeException e) {
@@ -180,14 +200,13 @@ public final class SharedFiles implements MetadataListener {
     }
   }
 
-  private static List<Command> followed(MetadataView view, FileStore.Move move, long claim) {
-    String noteId = move.noteId();
+  /** A file that is left must not become public, so its note keeps its permissions. */
+ private static List<Command> followed(MetadataView view, String noteId, long claim, boolean gone) {
     String key = Keys.file(noteId);
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.remove(key, EntryCommands.version(view.get(key))));
     commands.add(owned(noteId, claim));
-    if (move.to().isEmpty()) {
-      commands.add(EntryCommands.remove(Keys.permission(noteId)));
+    if (gone) { commands.add(EntryCommands.remove(Keys.permission(noteId)));
     }
     return commands;
   }
@@ -249,10 +268,14 @@ public final class SharedFiles implements MetadataListener {
     try {
       action.run();
     } catch (IOException | RuntimeException e) {
-      if (!reported.equals(e.toString())) {
-        reported = e.toString();
-        LOGGER.warn("Files of notes have not followed the tree yet, retrying", e);
-      }
+      report(e);
+    }
+  }
+
+  private void report(Exception failure) {
+    if (!reported.equals(failure.toString())) {
+      reported = failure.toString();
+      LOGGER.warn("Files of notes have not followed the tree yet, retrying", failure);
     }
   }
 

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.notes.tree;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -42,6 +45,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 public final class StorageListing implements MetadataListener {
 
   private static final int COMMITTED_TOGETHER = 1_000;
+ private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -52,6 +56,9 @@ public final class StorageListing implements MetadataListener {
 
   /** Earlier releases publish a new note before they write its file, so one listing is too few. */
   private final AtomicInteger listingsDue = new AtomicInteger();
+
+  /** Ids that the last listing lacked. Zeppelin asks for a removed note once for each paragraph. */
+  private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
   /** Commits permissions for notes that have none. */
   @FunctionalInterface
@@ -140,9 +147,14 @@ public final class StorageListing implements MetadataListener {
       commands.add(Command.put(new PutCommand(Keys.STORAGE_LISTED, value)));
     }
     for (List<Command> part : Lists.partition(commands, COMMITTED_TOGETHER)) {
-      Result result = Blocking.await(metadata.commit(part));
+      List<Command> request = new ArrayList<>(part);
+      if (!follower.hasTree(view)) {
+        // Another server may have finished first, and users may have removed notes since.
+        request.add(0, EntryCommands.requireAbsent(Keys.STORAGE_LISTED));
+      }
+      Result result = Blocking.await(metadata.commit(request));
       if (result.getCode() != ResultCode.OK) {
-        throw new IOException("The tree of notes was not changed: " + result.getMessage());
+        throw new IOException("The tree of notes was not changed: " + result.getCode());
       }
       follower.follow(result.getIndex());
     }
@@ -150,8 +162,12 @@ public final class StorageListing implements MetadataListener {
 
   /** Returns the path of a note's file while the metadata has no tree. */
   public Optional<String> find(String noteId) throws IOException {
-    if (follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
+    if (!missing.contains(noteId)
+        && follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
       show();
+      if (follower.path(noteId).isEmpty()) {
+        missing.add(noteId);
+      }
     }
     return follower.path(noteId);
   }
@@ -168,8 +184,10 @@ public final class StorageListing implements MetadataListener {
     Map<String, String> listing = new HashMap<>(store.list());
     if (!listing.keySet().containsAll(follower.paths().keySet())) {
       // Zeppelin deletes the file of a note before it renames the new one.
+      Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       listing.putAll(store.list());
     }
+    missing.clear();
     follower.show(listing);
   }
 

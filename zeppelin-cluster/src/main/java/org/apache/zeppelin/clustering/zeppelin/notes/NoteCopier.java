@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -93,12 +94,18 @@ final class NoteCopier {
   boolean isNew(String noteId) throws IOException {
     MetadataView view = metadata.local();
     return view.notes().path(noteId).isEmpty()
+ && changedPath(noteId).filter(List::isEmpty).isEmpty()
         && (!NoteImport.isComplete(metadata)
             || (view.get(Keys.permission(noteId)).isPresent()
                 && report.leftBehind().contains(noteId)));
   }
 
 
+
+  /** What users did in a shared storage whose file had not followed; an empty list for a removal. */
+  private Optional<List<String>> changedPath(String noteId) {
+    return metadata.local().get(Keys.file(noteId)).map(e -> e.getValue().getFile().getPlaces());
+  }
 
   /**
    * Copies the next notes. Logs each failure once.
@@ -157,7 +164,8 @@ final class NoteCopier {
       // since. It has applied both, because they were committed before its claim on the note.
       if (isNew(note.getId())) {
         copyRevisions(note.getId());
-        storage.importNote(note);
+        changedPath(note.getId()).ifPresent(path -> note.setPath(path.get(0)));
+ storage.importNote(note);
       }
     } catch (IOException | RuntimeException e) {
       report(note.getId(), note.getPath(), e);

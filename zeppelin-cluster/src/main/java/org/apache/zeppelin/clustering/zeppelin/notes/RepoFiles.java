@@ -2,16 +2,18 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -36,7 +38,9 @@ public final class RepoFiles implements FileStore {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RepoFiles.class);
 
-  private final StorageFence fence;
+  private static final int MAX_NAME_BYTES = 255;
+
+ private final StorageFence fence;
   private final Map<NotebookRepo, FileObject> directories = new ConcurrentHashMap<>();
   private final Map<NotebookRepo, Git> histories = new ConcurrentHashMap<>();
   private volatile List<NotebookRepo> storages = List.of();
@@ -62,8 +66,8 @@ public final class RepoFiles implements FileStore {
     storages = List.copyOf(all);
   }
 
-  /** Returns whether all storages refuse notes from a server whose session has ended. */
-  public boolean areFenced() {
+  @Override
+ public boolean areFenced() {
     return !storages.isEmpty() && directories.keySet().containsAll(storages);
   }
 
@@ -75,8 +79,28 @@ public final class RepoFiles implements FileStore {
 
   @Override
   public Map<String, String> list() throws IOException {
-    return Maps.transformValues(
-        storages.get(0).list(AuthenticationInfo.ANONYMOUS), NoteInfo::getPath);
+    Map<String, String> paths = new HashMap<>();
+    storages.get(0).list(AuthenticationInfo.ANONYMOUS).forEach((id, n) -> paths.put(id, n.getPath()));
+    // For example "draft_.zpln". The metadata has no key for such an id.
+    if (paths.keySet().removeIf(id -> id.isEmpty() || id.length() > MAX_NAME_BYTES)) {
+      LOGGER.warn("Files without a valid id after the last '_' of their names are not listed");
+    }
+    return paths;
+  }
+
+  @Override
+  public void requireName(String noteId, String path) throws IOException {
+    for (NotebookRepo storage : storages) {
+      storage.buildNoteFileName(noteId, path);
+      if (directories.containsKey(storage)) {
+        for (Path name : file(storage, noteId, path)) {
+          if (name.toString().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+            throw new IOException(
+                "The name '" + name + "' is too long. The limit is " + MAX_NAME_BYTES + " bytes");
+          }
+        }
+      }
+    }
   }
 
   @Override
@@ -95,20 +119,22 @@ public final class RepoFiles implements FileStore {
   }
 
   @Override
-  public void move(String session, Move move) throws IOException {
+  public boolean move(String session, Move move) throws IOException {
     fence.require(session);
-    move(storages.get(0), session, move);
+    boolean complete = move(storages.get(0), session, move);
     for (NotebookRepo second : storages.subList(1, storages.size())) {
       try {
-        move(second, session, move);
+        complete &= move(second, session, move);
       } catch (IOException | RuntimeException e) {
-        // As in Zeppelin, only the first storage must work.
+        // Saves need only the first storage.
         LOGGER.warn("Note not moved in the second storage note={}", move.noteId(), e);
+        complete = false;
       }
     }
+    return complete;
   }
 
-  private void move(NotebookRepo storage, String session, Move move) throws IOException {
+  private boolean move(NotebookRepo storage, String session, Move move) throws IOException {
     String noteId = move.noteId();
     List<String> places = new ArrayList<>(Lists.reverse(move.from()));
     places.removeIf(place -> !exists(storage, noteId, place));
@@ -119,7 +145,7 @@ public final class RepoFiles implements FileStore {
       // A read that fails looks like a missing file. A listing fails instead.
       Optional.ofNullable(storage.list(AuthenticationInfo.ANONYMOUS).get(noteId))
           .map(NoteInfo::getPath)
-          .filter(move.from()::contains)
+          .filter(place -> !move.to().equals(Optional.of(place)))
           .ifPresent(places::add);
     }
     for (String place : places) {
@@ -133,6 +159,15 @@ public final class RepoFiles implements FileStore {
         storage.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
       }
     }
+    return move.to().isPresent()
+        || !places.isEmpty()
+            && !(directory && hasSibling(file(storage, noteId, places.get(0)), noteId));
+  }
+
+  /** Zeppelin leaves the former file when it changes the name of a note in memory. */
+  private static boolean hasSibling(Path file, String noteId) {
+    String[] names = file.getParent().toFile().list();
+    return names != null && Stream.of(names).anyMatch(n -> n.endsWith("_" + noteId + ".zpln"));
   }
 
   @Override

@@ -6,10 +6,11 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -85,6 +86,7 @@ public final class TreeActions {
   public void add(Note note, AuthenticationInfo user) throws IOException {
     String path = NoteTree.normal(note.getPath());
     StoragePath.requireNote(path);
+ requireFileName(note.getId(), path);
     try {
       tree.add(
           note.getId(),
@@ -105,15 +107,16 @@ public final class TreeActions {
       storage.save(note, user);
       return;
     }
-    // A storage names the file by the path in memory, which follows the tree at any time.
+    // Most storages name the file by the path in memory, which follows the tree at any time.
+ boolean byPlace = files.get().store().areFenced();
     SharedFiles.Use<Boolean> write =
         place -> {
           String path = local.place(note);
-          if (!place.equals(Optional.of(path))) {
+          if (!byPlace && !place.equals(Optional.of(path))) {
             return false;
           }
           storage.save(note, user);
-          return path.equals(note.getPath());
+          return byPlace || path.equals(note.getPath());
         };
     while (!files.get().use(note.getId(), write)) {
       LOGGER.debug("Note was moved during its save note={}", note.getId());
@@ -153,6 +156,7 @@ public final class TreeActions {
   private void move(String noteId, String to) throws IOException {
     String path = NoteTree.normal(to);
     StoragePath.requireMove(local.path(noteId).orElse(path), path);
+ requireFileName(noteId, path);
     try {
       tree.moveNote(noteId, path);
     } catch (TreeRefusedException e) {
@@ -187,6 +191,12 @@ public final class TreeActions {
     }
   }
 
+  private void requireFileName(String noteId, String path) throws IOException {
+    if (files.isPresent()) {
+      files.get().store().requireName(noteId, path);
+    }
+  }
+
   private static IOException aboutNote(String noteId, TreeRefusedException refusal) {
     return refusal.reason() == TreeRefusal.PATH_TAKEN
         ? new NotePathAlreadyExistsException("Note '" + refusal.detail() + "' existed")
@@ -200,13 +210,18 @@ public final class TreeActions {
   public void moveFolder(String from, String to, AuthenticationInfo user) throws IOException {
     String source = NoteTree.folder(from);
     String target = NoteTree.folder(to);
-    List<String> paths =
-        local.in(source).stream()
-            .map(node -> local.path(node.getNoteId()).orElse(""))
-            .filter(path -> path.startsWith(source))
-            .map(path -> target + path.substring(source.length()))
-            .collect(Collectors.toList());
-    StoragePath.requireFolderMove(withoutSlash(source), withoutSlash(target), paths);
+    Map<String, String> paths = new HashMap<>();
+    for (NoteManager.NoteNode node : local.in(source)) {
+      local
+          .path(node.getNoteId())
+          .filter(path -> path.startsWith(source))
+          .ifPresent(path -> paths.put(node.getNoteId(), target + path.substring(source.length())));
+    }
+    StoragePath.requireFolderMove(withoutSlash(source), withoutSlash(target), paths.values());
+    // Only the folder is new. The notes keep the names that their files have.
+    if (!paths.isEmpty()) {
+      requireFileName(paths.keySet().iterator().next(), target + "note");
+    }
     try {
       try {
         tree.moveFolder(source, target, member.actor(user));
