@@ -52,13 +52,12 @@ public final class WarmBench {
     for (int user = 0; user < CROWD + 2 * rounds; user++) {
       users.append("u" + user + " = " + PASSWORD + "\n");
     }
-    // The module's lines for shared logins are not needed: each user stays on one server.
     Path shiro =
         Files.writeString(
             dir.resolve("shiro.ini"),
             users
-                + "[main]\nshiro.loginUrl = /api/login\n[roles]\nadmin = *\n"
-                + "[urls]\n/api/version = anon\n/** = authc\n");
+                + Files.readString(Balancer.conf("shiro-cluster.ini"))
+                + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
     ExecutorService threads = Executors.newFixedThreadPool(CROWD);
     try (RealCluster started =
         RealCluster.up(
@@ -76,9 +75,11 @@ public final class WarmBench {
       for (int user = 0; user < CROWD; user++) {
         String url = cluster.url(1 + user % SERVERS);
         String noteId = ann.note(1 + user % SERVERS, "u" + user, "%sample echo a");
-        Browser browser = Person.login(cluster, url, "u" + user, PASSWORD).browser(url);
+        Person person = Person.login(cluster, url, "u" + user, PASSWORD);
         crowd.add(
             () -> {
+              // Not earlier: the server closes a connection that is silent for 30 s.
+              Browser browser = person.browser(url);
               browser.open(noteId);
               return browser;
             });
