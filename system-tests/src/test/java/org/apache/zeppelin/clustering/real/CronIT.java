@@ -67,7 +67,7 @@ public class CronIT {
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
     ann.awaitOnline(SERVERS);
     for (int server = 1; server <= SERVERS; server++) {
-      // The first call about notes starts Zeppelin's scheduler.
+      // Zeppelin 0.10 answers only when its scheduler has started.
       ann.get(server, "/notebook");
     }
   }

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
@@ -298,7 +299,22 @@ public final class CronCoordinator implements AutoCloseable {
 
     @Override
     public void published(long index, String topic, byte[] payload) {
-      schedules.onPublished(topic, payload).ifPresent(claims::scheduleChanged);
+      schedules.onPublished(topic, payload).ifPresent(this::forgetFormerFirings);
+    }
+
+    /** A server that was cut off has firings that the changed schedule lacks. None is missed. */
+    private void forgetFormerFirings(ScheduleChange change) {
+      FiringQueue firings = notes.get(change.getNoteId());
+      if (firings != null) {
+        // A firing that a lost server has taken must still be run or cancelled.
+        Optional<Long> taken =
+            metadata
+                .local()
+                .get(Keys.firing(change.getNoteId()))
+                .map(entry -> entry.getValue().getFiring().getRunMillis());
+        firings.forget(
+            time -> !taken.equals(Optional.of(time)) && !local.has(change.getCron(), time));
+      }
     }
 
     @Override

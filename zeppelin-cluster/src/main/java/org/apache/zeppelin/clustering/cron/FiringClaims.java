@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -102,9 +103,8 @@ final class FiringClaims {
     }
   }
 
-  /** A server that was cut off has dropped firings that the changed schedule does not have. */
-  void scheduleChanged(String noteId) {
-    dropped.remove(noteId);
+  void forgetDropped(String noteId, Predicate<Long> times) {
+    Optional.ofNullable(dropped.get(noteId)).ifPresent(all -> all.removeIf(times));
   }
 
   /**

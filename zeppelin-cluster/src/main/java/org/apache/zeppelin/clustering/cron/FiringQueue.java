@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,6 +88,12 @@ final class FiringQueue {
       due.add(time);
     }
     changed();
+  }
+
+  /** Forgets these firings, whether they are due or were dropped. */
+  synchronized void forget(Predicate<Long> times) {
+    due.removeIf(times);
+    claims.forgetDropped(noteId, times);
   }
 
   synchronized boolean isDeciding() {

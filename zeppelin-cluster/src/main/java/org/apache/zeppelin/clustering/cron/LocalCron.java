@@ -16,6 +16,13 @@ public interface LocalCron {
    */
   Optional<String> refusal(String noteId, long scheduledMillis) throws IOException;
 
+  /**
+   * True if the schedule is due at that time. Does not block.
+   *
+   * @param cron null for no schedule
+   */
+  boolean has(String cron, long scheduledMillis);
+
   /** True while something runs in the note on this server. */
   boolean busy(String noteId) throws IOException;
 

@@ -74,8 +74,8 @@ final class SchedulePublisher {
     return retryingWriter.commit(TOPIC + "/" + noteId, List.of(Command.publish(publish)));
   }
 
-  /** Returns the note whose schedule has changed; empty for another topic. */
-  Optional<String> onPublished(String topic, byte[] payload) {
+  /** Returns the change; empty for another topic. */
+  Optional<ScheduleChange> onPublished(String topic, byte[] payload) {
     if (!topic.equals(TOPIC)) {
       return Optional.empty();
     }
@@ -83,6 +83,6 @@ final class SchedulePublisher {
     if (!change.getServer().equals(self)) {
       local.schedule(change.getNoteId(), change.getCron());
     }
-    return Optional.of(change.getNoteId());
+    return Optional.of(change);
   }
 }

@@ -160,6 +160,11 @@ public class CronCoordinatorTest {
     }
 
     @Override
+    public boolean has(String cron, long scheduledMillis) {
+      return "the same".equals(cron);
+    }
+
+    @Override
     public boolean busy(String noteId) {
       return false;
     }
@@ -368,6 +373,41 @@ public class CronCoordinatorTest {
     assertEquals(List.of(), missed);
   }
 
+  @Test
+  public void aFiringThatWasStillDueWhenItsScheduleChangedIsNotMissed() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(0).firings.scheduleChanged(NOTE, "changed");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(NOTE));
+
+    local(1).onFiring(late);
+    local(0).onFiring(late);
+
+    local(0).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    assertEquals(List.of(), missed);
+  }
+
+  @Test
+  public void aFiringIsMissedAlsoIfItsScheduleIsSavedAgain() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(1).onFiring(late);
+
+    local(0).firings.scheduleChanged(NOTE, "the same");
+    local(0).onFiring(late);
+
+    local(0).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    assertEquals(List.of(2L), missed);
+  }
+
   /** As after an outage of two servers, one of which has become the owner. */
   @Test
   public void aFiringIsMissedAlsoIfOnlyAnotherServerThanTheOwnerHadIt() throws Exception {
@@ -563,6 +603,25 @@ public class CronCoordinatorTest {
     local(0).decide(NOTE, 1);
     local(0).firings.begins(NOTE);
     crash(0);
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aFiringThatALostServerHasTakenOutlivesAChangeOfItsSchedule() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    local(1).unreachable = true;
+    local(2).unreachable = true;
+    crash(0);
+    TestNodes.await("the left firing", () -> !local(1).firings.of(NOTE).idle());
+
+    local(2).firings.scheduleChanged(NOTE, "changed");
+    local(2).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    local(1).unreachable = false;
+
     awaitRun(1);
     assertEquals(upTo(1), runs);
   }

@@ -86,7 +86,8 @@ final class ZeppelinCron implements LocalCron {
         });
   }
 
-  private boolean has(String cron, long scheduledMillis) {
+  @Override
+  public boolean has(String cron, long scheduledMillis) {
     if (cron == null) {
       return false;
     }
