@@ -483,7 +483,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** The present run before the history, so that a run that ends meanwhile is not missed. */
   private Stream<Run> runsOf(String noteId) {
     Optional<Run> present = entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
-    return Stream.concat(present.stream(), history(noteId).stream());
+    return Stream.concat(present.stream(), entries.records(noteId).stream());
   }
 
   /** Records a missed firing once, however many servers report it. Does not block. */

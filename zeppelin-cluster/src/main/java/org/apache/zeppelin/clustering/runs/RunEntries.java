@@ -6,6 +6,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,6 +75,14 @@ final class RunEntries {
 
   /** Newest first. */
   List<Run> history(String noteId) {
+    return shown(records(noteId));
+  }
+
+  /**
+   * Newest first. Until the next record, these can be more than the history: each commit keeps its
+   * own record, and does not remove those that are written at the same time.
+   */
+  List<Run> records(String noteId) {
     List<Entry> entries = ended(noteId);
     List<Run> runs = new ArrayList<>();
     for (int i = entries.size() - 1; i >= 0; i--) {
@@ -82,16 +91,46 @@ final class RunEntries {
     return runs;
   }
 
-  /** Adds the newest record. A missed firing can be recorded after a later one has run. */
+  /**
+   * Adds the newest record. A missed firing can be recorded after a later one has run, and before
+   * an earlier one has succeeded. It takes the place of its scheduled time.
+   */
   private static void insert(List<Run> runs, Run run) {
     int at = 0;
-    for (int i = 0; run.outcome() == Run.Outcome.MISSED && i < runs.size(); i++) {
+    for (int i = 0; i < runs.size() && !isMissedAfterSuccess(run, runs.get(i)); i++) {
       Run other = runs.get(i);
-      if (other.trigger() == Run.Trigger.SCHEDULE && other.dueMillis() > run.dueMillis()) {
+      if (isMissedAfterSuccess(other, run)
+          || (run.outcome() == Run.Outcome.MISSED && isScheduledAfter(other, run))) {
         at = i + 1;
       }
     }
     runs.add(at, run);
+  }
+
+  private static boolean isMissedAfterSuccess(Run missed, Run success) {
+    return missed.outcome() == Run.Outcome.MISSED
+        && success.outcome() == Run.Outcome.SUCCEEDED
+        && isScheduledAfter(missed, success);
+  }
+
+  private static boolean isScheduledAfter(Run later, Run earlier) {
+    return later.trigger() == Run.Trigger.SCHEDULE
+        && earlier.trigger() == Run.Trigger.SCHEDULE
+        && later.dueMillis() > earlier.dueMillis();
+  }
+
+  /** The newest runs, and the failures that must still be reported. */
+  private List<Run> shown(List<Run> runs) {
+    Set<Run> staying = new HashSet<>();
+    failures(runs).limit(1).forEach(staying::add);
+    failures(runs)
+        .filter(failure -> failure.trigger() == Run.Trigger.SCHEDULE)
+        .limit(1)
+        .forEach(staying::add);
+    for (int i = 0; i < runs.size() && (i == 0 || staying.size() < kept); i++) {
+      staying.add(runs.get(i));
+    }
+    return runs.stream().filter(staying::contains).collect(Collectors.toList());
   }
 
   private List<Entry> ended(String noteId) {
@@ -135,23 +174,15 @@ final class RunEntries {
     return commands;
   }
 
-  /** Also removes the oldest runs, but no failure that must still be reported. */
+  /** Also removes the other records that the history no longer shows. */
   List<Command> addToHistory(Run run) {
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.set(key(run), 0, value(run, "")));
-    List<Run> runs = new ArrayList<>(history(run.noteId()));
+    List<Run> runs = records(run.noteId());
     insert(runs, run);
-    Set<String> staying = new TreeSet<>(Set.of(key(run)));
-    failures(runs).limit(1).map(RunEntries::key).forEach(staying::add);
-    failures(runs)
-        .filter(failure -> failure.trigger() == Run.Trigger.SCHEDULE)
-        .limit(1)
-        .map(RunEntries::key)
-        .forEach(staying::add);
+    Set<Run> staying = new HashSet<>(shown(runs));
     for (Run old : runs) {
-      if (staying.size() < kept) {
-        staying.add(key(old));
-      } else if (!staying.contains(key(old))) {
+      if (!staying.contains(old) && !old.id().equals(run.id())) {
         commands.add(EntryCommands.remove(key(old)));
       }
     }

@@ -12,6 +12,7 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.google.common.collect.Collections2;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +33,14 @@ import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
+import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.Before;
@@ -266,6 +269,68 @@ public class RunCoordinatorTest {
     assertEquals(
         List.of(Run.Outcome.SUCCEEDED, Run.Outcome.MISSED),
         owner.history(note).stream().map(Run::outcome).collect(Collectors.toList()));
+  }
+
+  private static Run scheduled(String noteId, long dueMillis, Run.Outcome outcome) {
+    return Run.builder(RunEntries.newId(), noteId)
+        .trigger(Run.Trigger.SCHEDULE)
+        .dueMillis(dueMillis)
+        .outcome(outcome)
+        .build();
+  }
+
+  private static void commit(List<Command> commands) {
+    Metadata metadata = NODES.get(0).metadata;
+    Blocking.await(metadata.applied(Blocking.await(metadata.commit(commands)).getIndex()));
+  }
+
+  private static List<Long> dueTimes(List<Run> history) {
+    return history.stream().map(Run::dueMillis).collect(Collectors.toList());
+  }
+
+  @Test
+  public void aLateRecordOfAMissedFiringDoesNotReplaceALaterSuccess() {
+    RunEntries entries = new RunEntries(NODES.get(0).metadata, 1);
+    commit(entries.addToHistory(scheduled(note, 3, Run.Outcome.SUCCEEDED)));
+    for (long due = 1; due <= 2; due++) {
+      commit(entries.addToHistory(scheduled(note, due, Run.Outcome.MISSED)));
+      assertEquals(List.of(3L), dueTimes(entries.history(note)));
+    }
+  }
+
+  /** A run lasts beyond an outage, in which a firing is missed. The next firing is skipped. */
+  @Test
+  public void anEarlierRunHidesNoMissedFiringInAnyOrderOfTheRecords() {
+    RunEntries entries = new RunEntries(NODES.get(0).metadata, KEPT);
+    for (List<Integer> order : Collections2.permutations(List.of(0, 1, 2))) {
+      String noteId = RunEntries.newId();
+      List<Run.Outcome> outcomes =
+          List.of(Run.Outcome.SUCCEEDED, Run.Outcome.MISSED, Run.Outcome.SKIPPED);
+      for (int due : order) {
+        commit(entries.addToHistory(scheduled(noteId, due, outcomes.get(due))));
+      }
+      assertEquals(
+          order.toString(),
+          Optional.of(1L),
+          RunCounts.failure(entries.history(noteId)).map(Run::dueMillis));
+      commit(entries.addToHistory(scheduled(noteId, 3, Run.Outcome.SUCCEEDED)));
+      assertEquals(order.toString(), Optional.empty(), RunCounts.failure(entries.history(noteId)));
+      commit(entries.removeAll(noteId));
+    }
+  }
+
+  @Test
+  public void recordsThatAreWrittenAtOnceDoNotLengthenTheHistory() {
+    RunEntries entries = new RunEntries(NODES.get(0).metadata, KEPT);
+    List<List<Command>> burst = new ArrayList<>();
+    for (long due = 1; due <= 5; due++) {
+      burst.add(entries.addToHistory(scheduled(note, due, Run.Outcome.MISSED)));
+    }
+    burst.forEach(RunCoordinatorTest::commit);
+    assertEquals(List.of(5L, 4L, 3L), dueTimes(entries.history(note)));
+
+    commit(entries.addToHistory(scheduled(note, 6, Run.Outcome.SUCCEEDED)));
+    assertEquals(KEPT, NODES.get(0).metadata.local().list("lock/ran/" + note).size());
   }
 
   /** Returns the attempts of a run whose first paragraph always ends like this. */
