@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
@@ -29,6 +31,16 @@ public final class WarmBench {
   /** The runs between two real starts. Warm-ups pause during a real start, and go on meanwhile. */
   private static final long RUNS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** Between two runs. On a small machine without a free processor, nothing would be warmed. */
+  private static final long PAUSE_MILLIS = 200;
+
+  /** So many processes fit into the default budget of memory, on a machine of any size. */
+  private static final int FITTING = 4;
+
+  private static final double BUDGET = 0.25;
+  private static final double DEFAULT_CPU_THRESHOLD = 0.9;
+
+  private static final String AT_THE_END = "warm processes at the end";
   private static final String RUN = "short paragraph in a running process";
   private static final String START = "first result of a process that is not warm";
   private static final String BEFORE = "before the users came";
@@ -36,6 +48,8 @@ public final class WarmBench {
   private final Path dir;
   private final int rounds;
   private final Report report;
+  private final AtomicLong lastNoteNanos = new AtomicLong();
+  private long nineOClock;
   private RealCluster cluster;
   private RealCluster ann;
   private long mostStarting;
@@ -65,11 +79,21 @@ public final class WarmBench {
             SERVERS,
             RealCluster.USUAL_JVMS,
             "--fresh",
+            "--set",
+            "zeppelin.cluster.placement.threshold.cpu=" + DEFAULT_CPU_THRESHOLD,
             "--shiro",
             shiro.toString())) {
       cluster = started;
       ann = cluster.asSoonAsPossible(SERVERS, "ann", PASSWORD);
       ann.awaitOnline(SERVERS);
+      long capacity =
+          ann.await(
+              "the load", () -> ann.server(1, 1).get("memoryCapacity").getAsLong(), b -> b > 0);
+      String megabytes = String.valueOf((long) (BUDGET * capacity / FITTING) >> 20);
+      ann.changeSetting(
+          1,
+          "sample",
+          it -> RealCluster.setProperty(it, "zeppelin.cluster.process.memory.mb", megabytes));
       ann.changeOption(SERVERS, "sample", option -> option.addProperty("perUser", "isolated"));
       List<Callable<Browser>> crowd = new ArrayList<>();
       for (int user = 0; user < CROWD; user++) {
@@ -81,6 +105,7 @@ public final class WarmBench {
               // Not earlier: the server closes a connection that is silent for 30 s.
               Browser browser = person.browser(url);
               browser.open(noteId);
+              lastNoteNanos.accumulateAndGet(System.nanoTime() - nineOClock, Math::max);
               return browser;
             });
       }
@@ -88,6 +113,7 @@ public final class WarmBench {
       ann.run(1, noteId, ann.paragraphIds(1, noteId).get(0)).success();
       runs(noteId);
       List<Round> before = rounds(noteId, CROWD);
+      nineOClock = System.nanoTime();
       List<Future<Browser>> opened =
           crowd.stream().map(threads::submit).collect(Collectors.toList());
       List<Round> beside = rounds(noteId, CROWD + rounds);
@@ -103,10 +129,11 @@ public final class WarmBench {
             base.runs.percentile(95));
         report.add(START, "ms", it.startMillis, BEFORE, base.startMillis);
       }
-      addProcesses();
       for (Future<Browser> browser : opened) {
         browser.get().close();
       }
+      report.add("until the last note has arrived", "ms", ServedNote.millis(lastNoteNanos.get()));
+      addProcesses();
     } finally {
       threads.shutdownNow();
     }
@@ -144,11 +171,12 @@ public final class WarmBench {
       long begin = System.nanoTime();
       ann.run(1, noteId, paragraphId).success();
       nanos.add(System.nanoTime() - begin);
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
     return new Samples(nanos.stream().mapToLong(Long::longValue).toArray());
   }
 
-  private List<JsonObject> ofCrowd(String state) throws Exception {
+  private List<JsonObject> ofCrowd(String state) throws IOException, InterruptedException {
     return ann.processes(1).stream()
         .filter(
             process -> process.get("interpreterGroupId").getAsString().matches("sample-u\\d{1,2}"))
@@ -157,6 +185,10 @@ public final class WarmBench {
   }
 
   private void addProcesses() throws Exception {
+    report.add("warm processes at the end of the runs", "", ofCrowd("RUNNING").size());
+    ann.await("the end of the budget", () -> ofCrowd("RUNNING"), all -> all.size() >= FITTING);
+    // Time for a start beyond the budget.
+    TimeUnit.NANOSECONDS.sleep(RUNS_NANOS);
     List<JsonObject> warm = ofCrowd("RUNNING");
     long kibibytes = 0;
     for (JsonObject process : warm) {
@@ -166,7 +198,8 @@ public final class WarmBench {
       }
     }
     report.add("warm processes that start at the same time", "", mostStarting);
-    report.add("warm processes at the end", "", warm.size());
+    report.add(AT_THE_END, "", warm.size() + ofCrowd("STARTING").size());
+    report.atMost(AT_THE_END, FITTING);
     report.add("their memory", "MB", (double) kibibytes / KIBIBYTES_PER_MEGABYTE);
   }
 }

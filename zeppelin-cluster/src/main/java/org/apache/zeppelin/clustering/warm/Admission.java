@@ -12,6 +12,9 @@ public final class Admission {
   /** Above this part of its memory, a machine is left to real starts. */
   static final double MOST_MEMORY = 0.8;
 
+  /** A starting JVM keeps at least one processor busy. In thousandths, as in {@link Load}. */
+  private static final long WARM_UP_CPU = 1_000;
+
   private final double memoryFraction;
   private final double cpuThreshold;
 
@@ -57,11 +60,17 @@ public final class Admission {
       return Set.of();
     }
     return machines.stream()
-        .filter(m -> !m.occupied && !isBusy(m.load))
+        .filter(m -> !m.occupied && hasProcessor(m.load))
         .filter(m -> m.warmBytes + bytes <= memoryFraction * m.load.getMemoryCapacity())
         .filter(m -> m.load.getMemoryUsed() + bytes <= MOST_MEMORY * m.load.getMemoryCapacity())
         .map(m -> m.host)
         .collect(Collectors.toSet());
+  }
+
+  /** True if runs need not share a processor with a warm-up. It may use half of a small machine. */
+  private boolean hasProcessor(Load load) {
+    double usable = cpuThreshold * load.getCpuCapacity();
+    return cpuThreshold >= 1 || load.getCpuUsed() + Math.min(WARM_UP_CPU, usable / 2) <= usable;
   }
 
   /** True if a real start would have to wait for the processors. */

@@ -60,6 +60,23 @@ public class AdmissionTest {
     }
   }
 
+  @Test
+  public void aWarmUpBeginsOnlyIfItFindsAProcessorBelowTheThreshold() {
+    assertTrue(admits(admission, 8_000, 6_100));
+    assertFalse(admits(admission, 8_000, 6_300));
+    assertFalse(admits(admission, 2_000, 1_000));
+    assertTrue("a small container", admits(admission, 500, 50));
+    assertTrue("a low threshold", admits(new Admission(FRACTION, 0.4), 2_000, 100));
+    assertTrue("no threshold", admits(new Admission(FRACTION, 1), 2_000, 2_000));
+  }
+
+  private static boolean admits(Admission admission, long cpuCapacity, long cpuUsed) {
+    Load load = new Load(cpuCapacity, cpuUsed, MEGABYTE, 0);
+    return !admission
+        .hosts(1, List.of(new Admission.Machine("h", load, 0, false)), 0, false)
+        .isEmpty();
+  }
+
   private void crowd(String seed, Random random) {
     Map<String, Host> hosts = new TreeMap<>();
     for (int host = random.nextInt(5); host >= 0; host--) {
@@ -88,7 +105,7 @@ public class AdmissionTest {
                 .findFirst();
         if (name.isPresent()) {
           Host host = hosts.get(name.get());
-          assertFalse(seed, waits || host.busySeconds > 0 || host.cpu > 900);
+          assertFalse(seed, waits || host.busySeconds > 0 || host.cpu > 450);
           host.warm += wish.bytes();
           host.busySeconds = 1 + random.nextInt(3);
           wishes.remove(wish);
