@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,6 +102,13 @@ public final class Browser implements AutoCloseable {
     run.add("config", new JsonObject());
     run.add("params", new JsonObject());
     say("RUN_PARAGRAPH", run);
+  }
+
+  /** Binds an angular variable of the paragraph, as {@code z.angularBind} in a page does. */
+  void bind(String noteId, String paragraphId, String name, Object value) {
+    Map<String, Object> variable =
+        Map.of("noteId", noteId, "paragraphId", paragraphId, "name", name, "value", value);
+    say("ANGULAR_OBJECT_CLIENT_BIND", GSON.toJsonTree(variable).getAsJsonObject());
   }
 
   /** Sends an operation with the ticket of the user. */

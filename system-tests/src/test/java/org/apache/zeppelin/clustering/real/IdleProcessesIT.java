@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -59,12 +58,7 @@ public class IdleProcessesIT {
   }
 
   private static void setting(String name, Map<String, String> properties) throws Exception {
-    JsonObject setting = cluster.setting(1, "sample");
-    setting.addProperty("name", name);
-    setting.add("dependencies", new JsonArray());
-    ZeppelinClient.setProperty(setting, WARM, "false");
-    properties.forEach((key, value) -> ZeppelinClient.setProperty(setting, key, value));
-    cluster.post(1, "/interpreter/setting", setting);
+    cluster.sampleSetting(name, properties);
     cluster.await(
         "the setting",
         () -> cluster.get(2, "/interpreter/setting").toString(),
@@ -77,12 +71,7 @@ public class IdleProcessesIT {
 
   /** Empty if the setting has no process. */
   private static JsonObject process(String setting) throws IOException, InterruptedException {
-    for (JsonElement process : status().getAsJsonArray("processes")) {
-      if (process.getAsJsonObject().get("setting").getAsString().equals(setting)) {
-        return process.getAsJsonObject();
-      }
-    }
-    return new JsonObject();
+    return cluster.statusOfProcess(setting);
   }
 
   private static boolean has(JsonObject process, String field, String value) {
@@ -172,6 +161,10 @@ public class IdleProcessesIT {
           p -> has(p, "warm", "true") && p.has("stopTime"));
     }
     assertEquals(1, status().getAsJsonObject("unused").get("warm").getAsInt());
+    cluster.await(
+        "the memory of the warm process",
+        () -> status().getAsJsonObject("unused"),
+        sums -> sums.get("warmMemory").getAsLong() > 0 && sums.get("warmStarts").getAsInt() > 0);
     String note = cluster.note(1, "yielding");
     String paragraph = cluster.paragraph(1, note, "%yielding echo hi");
     cluster.run(1, note, paragraph).success();

@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -54,6 +57,8 @@ public class WarmIT {
             "zeppelin.cluster.warm=true",
             "--set",
             "zeppelin.cluster.warm.lead.ms=10000",
+            "--set",
+            "zeppelin.cluster.idle.check.ms=200",
             // The result must not depend on the size of the machine.
             "--set",
             "zeppelin.cluster.warm.memory.fraction=1",
@@ -148,6 +153,10 @@ public class WarmIT {
     assertEquals(List.of("precode of cat", "warm-up"), Files.readAllLines(ran));
     assertEquals(1, logged(USED + "own-cat "));
     assertEquals(0, logged("warm_up"));
+    cluster.await(
+        "the count of uses",
+        () -> ann.get(1, "/cluster/status").getAsJsonObject().getAsJsonObject("unused"),
+        sums -> sums.get("warmUses").getAsInt() > 0);
 
     ann.put(1, "/interpreter/setting/restart/own", null);
     cluster.as(1, "cat", "winter");
@@ -164,7 +173,14 @@ public class WarmIT {
     String noteId = ann.note(1, "slow", "%slow echo a");
     try (Browser browser = Browser.open(ann, 1, noteId)) {
       cluster.await("the warm-up", () -> Files.readAllLines(ran), lines -> !lines.isEmpty());
-      assertEquals(pid("slow"), run(ann, noteId, "%slow sleep 500\npid").success());
+      // Zeppelin keeps the type of a value only if it sends all variables before the first run.
+      String paragraph = ann.paragraph(1, noteId, "%slow sleep 500\npid\nbound list");
+      browser.bind(noteId, paragraph, "list", List.of("x", "y"));
+      cluster.await(
+          "the variable",
+          () -> ann.get(1, "/notebook/" + noteId).toString(),
+          note -> note.contains("[\"x\",\"y\"]"));
+      assertEquals(pid("slow") + "\n[x, y]", ann.run(2, noteId, paragraph).success());
       awaitLogged("Warm-up stopped group=slow-shared_process", 1);
       assertEquals(List.of(), browser.heard("ERROR_INFO"));
     }
@@ -185,6 +201,104 @@ public class WarmIT {
     assertEquals("3", run(ann, other, "%changed property size").success());
     assertNotEquals(warm, pid("changed"));
     assertEquals("ERROR", run(ann, other, "%changed.conf\nsize 4").code);
+  }
+
+  /** Each server owns one of the notes, so one note is on the server that launches the process. */
+  @Test
+  public void runsThatArriveWhileAnUnusedProcessEndsGetTheNextOne() throws Exception {
+    setting("ending", "shared", "shared");
+    List<String> notes = new ArrayList<>();
+    for (int server = 1; server <= SERVERS; server++) {
+      notes.add(ann.note(server, "ending " + server, "%ending echo a", "%ending echo b"));
+    }
+    try (Browser browser = Browser.open(ann, 1, notes.get(0))) {
+      awaitLogged(WARM + "ending-shared_process", 1);
+      ProcessHandle warm = ProcessHandle.of(Long.parseLong(pid("ending"))).orElseThrow();
+      FutureTask<?> stop =
+          new FutureTask<>(
+              () -> ann.post(1, "/cluster/processes/ending-shared_process/stop", null));
+      try {
+        // Its stop lasts until it is killed.
+        assertTrue(Shell.works("kill", "-STOP", String.valueOf(warm.pid())));
+        new Thread(stop).start();
+        cluster.await(
+            "the stop",
+            () -> ann.process(1, "ending").get("state").getAsString(),
+            "STOPPING"::equals);
+        for (String noteId : notes) {
+          startAll(noteId);
+        }
+      } finally {
+        warm.destroyForcibly();
+      }
+      stop.get();
+      for (String noteId : notes) {
+        assertEquals(List.of("FINISHED", "FINISHED"), endedAs(noteId));
+      }
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+  }
+
+  /** As above, one of the notes is on the server that launches the process. */
+  @Test
+  public void anUnusedProcessEndsAfterItsLimitAndPagesKeepTheirVariables() throws Exception {
+    setting("brief", "shared", "shared", "zeppelin.cluster.idle.warm.timeout.ms", "1000");
+    String text = "%brief echo ${color}";
+    List<String> notes = List.of(ann.note(1, "one", text), ann.note(2, "two", text));
+    List<String> ids =
+        List.of(ann.paragraphIds(1, notes.get(0)).get(0), ann.paragraphIds(2, notes.get(1)).get(0));
+    try (Browser one = Browser.open(ann, 1, notes.get(0));
+        Browser two = Browser.open(ann, 2, notes.get(1))) {
+      one.bind(notes.get(0), ids.get(0), "color", "green");
+      two.bind(notes.get(1), ids.get(1), "color", "green");
+      awaitLogged("Stopping interpreter process group=brief-shared_process", 1);
+      assertEquals(1, logged("after 1 s without use"));
+      cluster.await("the end of the process", () -> processes("brief"), List::isEmpty);
+
+      for (int i = 0; i < SERVERS; i++) {
+        assertEquals("green", ann.run(i + 1, notes.get(i), ids.get(i)).success());
+      }
+      assertEquals(List.of(), one.heard("ERROR_INFO"));
+    }
+  }
+
+  /** As on a plain server: the first run shows the error instead of its result. */
+  @Test
+  public void aPrecodeThatFailsWhileRunsWaitForItFailsTheFirstOne() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    Path go = FILES.getRoot().toPath().resolve("go");
+    String precode = "append " + ran + " begun\nwait " + go + "\nthrow no database";
+    setting("failing", "shared", "shared", "zeppelin.SampleInterpreter.precode", precode);
+    String noteId = ann.note(1, "failing", "%failing echo a", "%failing echo b");
+    try (Browser browser = Browser.open(ann, 1, noteId)) {
+      cluster.await("the precode", () -> Files.readAllLines(ran), lines -> !lines.isEmpty());
+      startAll(noteId);
+      awaitLogged(USED + "failing-shared_process", 1);
+      Files.createFile(go);
+
+      assertEquals(List.of("ERROR", "FINISHED"), endedAs(noteId));
+      JsonObject first = ann.paragraphOf(1, noteId, ann.paragraphIds(1, noteId).get(0));
+      assertTrue(first.toString(), first.toString().contains("no database"));
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+  }
+
+  private static void startAll(String noteId) throws Exception {
+    for (String paragraphId : ann.paragraphIds(1, noteId)) {
+      ann.start(1, noteId, paragraphId);
+    }
+  }
+
+  private static List<String> endedAs(String noteId) throws Exception {
+    List<String> statuses = new ArrayList<>();
+    for (String paragraphId : ann.paragraphIds(1, noteId)) {
+      statuses.add(
+          cluster.await(
+              "the end of the run",
+              () -> ann.paragraphOf(1, noteId, paragraphId).get("status").getAsString(),
+              status -> status.matches("FINISHED|ERROR|ABORT")));
+    }
+    return statuses;
   }
 
   @Test

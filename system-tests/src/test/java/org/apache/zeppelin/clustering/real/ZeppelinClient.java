@@ -112,6 +112,17 @@ class ZeppelinClient extends RestClient {
     put(server, "/interpreter/setting/" + setting, body);
   }
 
+  /** Creates a setting of the sample interpreter on server 1. Its default is no warming. */
+  void sampleSetting(String name, Map<String, String> properties)
+      throws IOException, InterruptedException {
+    JsonObject setting = setting(1, "sample");
+    setting.addProperty("name", name);
+    setting.add("dependencies", new JsonArray());
+    setProperty(setting, "zeppelin.cluster.warm", "false");
+    properties.forEach((key, value) -> setProperty(setting, key, value));
+    post(1, "/interpreter/setting", setting);
+  }
+
   /** Sets a property in the JSON of an interpreter setting. */
   static void setProperty(JsonObject setting, String name, String value) {
     JsonObject property = new JsonObject();
@@ -151,6 +162,14 @@ class ZeppelinClient extends RestClient {
       throw new AssertionError("expected one process of setting " + setting + ", found " + found);
     }
     return found.get(0);
+  }
+
+  /** A process of the setting as the status of server 1 shows it; empty if there is none. */
+  JsonObject statusOfProcess(String setting) throws IOException, InterruptedException {
+    return objects(get(1, "/cluster/status").getAsJsonObject().get("processes")).stream()
+        .filter(process -> process.get("setting").getAsString().equals(setting))
+        .findFirst()
+        .orElseGet(JsonObject::new);
   }
 
   List<JsonObject> servers(int server) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -263,6 +264,34 @@ public final class InterpreterCluster implements AutoCloseable {
   }
 
   /**
+   * Like {@link #find}, for a caller that is about to use the process. A warm process is returned
+   * when it can no longer end as unused, and its warm-up has stopped. If it ends before that, the
+   * caller gets the next process.
+   *
+   * @param cancelled ends the wait for a warm-up with an exception
+   * @param first receives a warm process if this call is its first use
+   */
+  public RunningProcess findToUse(
+      GroupRequest request,
+      WaitListener listener,
+      BooleanSupplier cancelled,
+      Consumer<ProcessRef> first)
+      throws IOException {
+    while (true) {
+      RunningProcess process = find(request, listener);
+      if (process.epoch() < request.settingVersion()) {
+        warm().endIfUnused(process.ref(), "its setting was changed");
+      }
+      if (warm().use(process.ref(), first)) {
+        warmUps().await(process.interpreterGroupId(), cancelled);
+        if (warm().isUsable(process.ref())) {
+          return process;
+        }
+      }
+    }
+  }
+
+  /**
    * Starts a {@linkplain WarmProcesses warm process} on that server. Blocks until it runs.
    *
    * @param keepMillis time until it is expected to be used
@@ -324,6 +353,11 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Stops the group's process on any server. */
   public void stop(String interpreterGroupId) throws IOException {
     use.stop(interpreterGroupId);
+  }
+
+  /** Stops this process, but not a later one of its group. */
+  public void stop(RunningProcess process) throws IOException {
+    use.stop(process);
   }
 
   /** True while this server stops the group's process. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -41,6 +42,16 @@ public final class ProcessDirectory {
   public Optional<ProcessEntry> running(String interpreterGroupId) {
     return process(interpreterGroupId)
         .filter(process -> process.getState() == ProcessState.RUNNING);
+  }
+
+  /** True while no server may attach to the group's process: it is unused, or still warms up. */
+  public boolean isWarm(String interpreterGroupId) {
+    MetadataView view = metadata.local();
+    return view.get(ProcessCommands.key(interpreterGroupId))
+        .filter(
+            entry ->
+                WarmProcesses.isUnused(view, entry) || WarmUps.runsIn(view, interpreterGroupId))
+        .isPresent();
   }
 
   /** True while the session of the process's manager is open. */

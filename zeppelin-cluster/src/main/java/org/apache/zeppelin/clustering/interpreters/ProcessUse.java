@@ -201,7 +201,7 @@ final class ProcessUse {
     }
   }
 
-  private void stop(RunningProcess process) throws IOException {
+  void stop(RunningProcess process) throws IOException {
     ending(
         process,
         target -> {

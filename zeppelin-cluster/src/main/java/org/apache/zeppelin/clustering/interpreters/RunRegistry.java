@@ -112,7 +112,7 @@ public final class RunRegistry {
 
   private void requireUsable(ProcessRef process) throws TException {
     try {
-      if (!warm.use(process)) {
+      if (!warm.use(process, first -> {})) {
         throw new StaleException(process.getInterpreterGroupId() + " is being stopped", 0);
       }
     } catch (MetadataException e) {

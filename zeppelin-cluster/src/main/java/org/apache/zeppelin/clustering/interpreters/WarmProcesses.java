@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -107,26 +108,33 @@ public final class WarmProcesses {
    * first use of a warm process; otherwise it only reads the local view. That view must have had
    * the entry of the process.
    *
-   * @return false if the process is being stopped, and must not be used
+   * @param first receives the process if it was unused
+   * @return false if the process has ended or is being stopped, and must not be used
    */
-  public boolean use(ProcessRef process) {
+  boolean use(ProcessRef process, Consumer<ProcessRef> first) {
     String group = process.getInterpreterGroupId();
-    MetadataView view = metadata.local();
-    Optional<Entry> mark = view.get(PREFIX + group);
+    Optional<Entry> mark = metadata.local().get(PREFIX + group);
     while (mark.filter(m -> m.getEpoch() == process.getEpoch()).isPresent()) {
       if (commit(List.of(EntryCommands.remove(PREFIX + group, mark.get().getVersion())))) {
         LOGGER.info("Warm process used group={} epoch={}", group, process.getEpoch());
         used.increment();
-        return true;
+        first.accept(process);
       }
+      // The local view then has a stop that was committed before.
       mark = Blocking.await(metadata.get(PREFIX + group));
-      view = metadata.local();
     }
-    return !view.read(
-            ProcessCommands.key(group),
+    return isUsable(process);
+  }
+
+  /** False if the process has ended or is being stopped, according to the local view. */
+  boolean isUsable(ProcessRef process) {
+    return metadata
+        .local()
+        .read(
+            ProcessCommands.key(process.getInterpreterGroupId()),
             entry ->
                 entry.getEpoch() == process.getEpoch()
-                    && entry.getValue().getProcess().getState() == ProcessState.STOPPING)
+                    && entry.getValue().getProcess().getState() != ProcessState.STOPPING)
         .orElse(false);
   }
 

@@ -71,6 +71,11 @@ public final class WarmUps {
     return set(PREFIX + host, 0, interpreterGroupId);
   }
 
+  /** True if the paragraphs of users still wait for the warm-up of this server on the machine. */
+  public boolean holds(String host) {
+    return Blocking.await(metadata.get(PREFIX + host)).filter(this::isOwn).isPresent();
+  }
+
   /** Lets the paragraphs of users go ahead. The machine stays occupied. */
   public void finished(String host) {
     Blocking.await(metadata.get(PREFIX + host))
@@ -111,8 +116,11 @@ public final class WarmUps {
    * {@linkplain WarmProcesses#use used}. A paragraph beside it could run before the precode, run it
    * again, or receive a cancellation that is meant for the warm-up.
    */
-  public void await(String interpreterGroupId, BooleanSupplier cancelled) throws IOException {
-    while (!cancelled.getAsBoolean() && runsIn(metadata.local(), interpreterGroupId)) {
+  void await(String interpreterGroupId, BooleanSupplier cancelled) throws IOException {
+    while (runsIn(metadata.local(), interpreterGroupId)) {
+      if (cancelled.getAsBoolean()) {
+        throw new IOException("The run was cancelled before it began");
+      }
       ProcessFinder.await(new CompletableFuture<>(), RECHECK_MILLIS);
     }
   }

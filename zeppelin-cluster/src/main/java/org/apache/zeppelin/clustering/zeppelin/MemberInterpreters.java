@@ -95,7 +95,13 @@ final class MemberInterpreters implements AutoCloseable {
     AttachedProcesses inPlace = new AttachedProcesses();
     Launches launches = new Launches();
     SettingVersions versions = (id, index) -> settings().version(id, index);
-    ZeppelinGroups groups = new ZeppelinGroups(manager, inPlace, versions, gateways.paragraph());
+    ZeppelinGroups groups =
+        new ZeppelinGroups(
+            manager,
+            inPlace,
+            versions,
+            gateways.paragraph(),
+            id -> cluster().processes().isWarm(id));
     this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
@@ -179,8 +185,7 @@ final class MemberInterpreters implements AutoCloseable {
             gateways.paragraph(),
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
     this.conf = new ConfParagraphs(cluster);
-    this.replacement =
-        new Replacement(services.metadata(), cluster, groups, configured.warm().on());
+    this.replacement = new Replacement(services.metadata(), cluster, configured.warm().on());
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());

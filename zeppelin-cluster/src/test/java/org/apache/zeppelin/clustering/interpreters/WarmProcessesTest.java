@@ -8,6 +8,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -94,6 +96,41 @@ public class WarmProcessesTest extends ProcessServers {
       cluster(0).stop(GROUP);
       ended();
     }
+  }
+
+  private RunningProcess findToUse(GroupRequest request, List<ProcessRef> first)
+      throws IOException {
+    return cluster(2).findToUse(request, reason -> {}, () -> false, first::add);
+  }
+
+  @Test
+  public void aRunNeverGetsAProcessThatEndsAsUnused() throws Exception {
+    for (int round = 0; round < 5; round++) {
+      RunningProcess process = warm();
+      List<ProcessRef> first = new ArrayList<>();
+      CompletableFuture<Boolean> end =
+          CompletableFuture.supplyAsync(() -> cluster(0).warm().endIfUnused(process.ref(), "test"));
+      RunningProcess found = findToUse(REQUEST, first);
+      assertEquals(end.get(), found.epoch() > process.epoch());
+      assertEquals(found.epoch(), findToUse(REQUEST, first).epoch());
+      assertEquals(end.get() ? List.of() : List.of(process.ref()), first);
+      assertTrue(run(found));
+      cluster(0).stop(GROUP);
+      ended();
+    }
+  }
+
+  @Test
+  public void aRunThatIsCancelledDuringAWarmUpGetsNoProcess() throws Exception {
+    assertTrue(cluster(0).warmUps().begin("host", GROUP));
+    RunningProcess process = warm();
+    assertThrows(
+        IOException.class,
+        () -> cluster(2).findToUse(REQUEST, reason -> {}, () -> true, first -> {}));
+    assertTrue(cluster(2).processes().isWarm(GROUP));
+    cluster(0).warmUps().finished("host");
+    assertEquals(process.epoch(), findToUse(REQUEST, new ArrayList<>()).epoch());
+    assertFalse(cluster(2).processes().isWarm(GROUP));
   }
 
   /** Returns the search of a run that has arrived at server 0 while it starts a warm process. */

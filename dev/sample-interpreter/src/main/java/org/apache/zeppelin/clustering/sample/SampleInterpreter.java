@@ -260,10 +260,11 @@ public final class SampleInterpreter extends Interpreter {
       }
     }
 
-    /** Returns the angular variable of the note; if there is none, the variable of all notes. */
+    /** Returns the angular variable of the paragraph, else of the note, else of all notes. */
     private String bound(String name) {
       AngularObjectRegistry registry = context.getAngularObjectRegistry();
-      AngularObject<?> object = registry.get(name, context.getNoteId(), null);
+      AngularObject<?> object = registry.get(name, context.getNoteId(), context.getParagraphId());
+      object = object == null ? registry.get(name, context.getNoteId(), null) : object;
       object = object == null ? registry.get(name, null, null) : object;
       return object == null ? "none" : String.valueOf(object.get());
     }

@@ -269,8 +269,10 @@ public final class EventGateway {
       guard.launchOf(process).ifPresent(l -> l.register(process.getHost(), process.getPort()));
       return new Object[] {null};
     }
-    if (method.equals(UNREGISTER) && cluster.isStopping((String) arguments[0])) {
-      // The stop has closed the group. Zeppelin would cancel runs that wait for the next process.
+    if (method.equals(UNREGISTER)
+        && (cluster.isStopping((String) arguments[0])
+            || cluster.processes().isWarm((String) arguments[0]))) {
+      // No group uses the process. Zeppelin would cancel runs that wait for the next one.
       return new Object[] {null};
     }
     if (output.handle(arguments[0], relayed.get() == null ? HERE : relayed.get().server)) {

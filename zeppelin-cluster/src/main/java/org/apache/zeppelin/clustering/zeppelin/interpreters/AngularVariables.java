@@ -58,8 +58,8 @@ public final class AngularVariables {
   }
 
   /**
-   * Records that a paragraph of this server had the process started, so no other server has used
-   * it.
+   * Records that a paragraph of this server had the process started, or is the first in a warm one.
+   * No other server has used it.
    */
   void started(String interpreterGroupId, long epoch) {
     // Processes that have ended before their first use.
@@ -158,6 +158,9 @@ public final class AngularVariables {
   public void restore(Note note, boolean takenOver) {
     for (ProcessEntry process : processes.running()) {
       String id = process.getInterpreterGroupId();
+      if (processes.isWarm(id)) {
+        continue;
+      }
       List<AngularObject<?>> saved = new ArrayList<>();
       for (AngularObject<?> object : note.getAngularObjects(id)) {
         saved.add(object);
@@ -221,6 +224,10 @@ public final class AngularVariables {
     context.setNoteId(process.get().getNoteId());
     context.setInterpreterGroupId(interpreterGroupId);
     ManagedInterpreterGroup group = setting.getOrCreateInterpreterGroup(context);
+    if (processes.isWarm(interpreterGroupId)) {
+      // Precode has bound a variable. That is no use of the process.
+      return Optional.of(group);
+    }
     try {
       String user = process.get().getUserName();
       attaching.run(() -> group.getOrCreateInterpreterProcess(user, setting.getJavaProperties()));

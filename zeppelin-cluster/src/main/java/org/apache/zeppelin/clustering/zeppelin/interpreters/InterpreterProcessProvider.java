@@ -105,7 +105,11 @@ public final class InterpreterProcessProvider {
       RunningProcess process =
           paragraph.recovering() || variables.attaching()
               ? existing(group.getId())
-              : cluster.find(request(group, userName, properties), notice::show);
+              : cluster.findToUse(
+                  request(group, userName, properties),
+                  notice::show,
+                  paragraph::cancelled,
+                  first -> variables.started(group.getId(), first.getEpoch()));
       notice.remove();
       // Zeppelin's launchers also add properties to the object of their caller.
       PropertyDiffs.apply(process.properties(), properties);
@@ -198,7 +202,6 @@ public final class InterpreterProcessProvider {
     if (place.isEmpty() || place.get().zeppelins() != process) {
       return false;
     }
-    use(place.get().process());
     cluster
         .conf()
         .ofSession(place.get().process().interpreterGroupId(), sessionId)
@@ -212,19 +215,6 @@ public final class InterpreterProcessProvider {
             strings(properties));
     cluster.createInterpreter(place.get().process(), param);
     return true;
-  }
-
-  /** Zeppelin creates interpreters only for a run or a completion. Both end a warm-up. */
-  private void use(RunningProcess process) throws IOException {
-    try {
-      if (!cluster.warm().use(process.ref())) {
-        throw new IOException(
-            "The interpreter process " + process + " has ended. Run the paragraph again.");
-      }
-    } catch (MetadataException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    cluster.warmUps().await(process.interpreterGroupId(), paragraph::cancelled);
   }
 
   /** The process behind Zeppelin's object. This server may have removed its group since. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.release.UnlistedGroups;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -46,6 +48,7 @@ public final class ZeppelinGroups implements LocalGroups {
   private final AttachedProcesses inPlace;
   private final SettingVersions versions;
   private final CurrentParagraph current;
+  private final Predicate<String> warm;
   private final OutdatedGroups outdated = new OutdatedGroups();
   private final ThreadFlag creatingHere = new ThreadFlag();
   private final Map<String, Long> epochsHere = new ConcurrentHashMap<>();
@@ -53,22 +56,33 @@ public final class ZeppelinGroups implements LocalGroups {
   /** The cancellations that other threads are sending, with the ids of their groups. */
   private final Map<CompletableFuture<Void>, String> cancellations = new ConcurrentHashMap<>();
 
+  /**
+   * @param warm tests whether the process of a group is unused, or still warms up
+   */
   public ZeppelinGroups(
       InterpreterSettingManager settings,
       AttachedProcesses inPlace,
       SettingVersions versions,
-      CurrentParagraph current) {
+      CurrentParagraph current,
+      Predicate<String> warm) {
     this.settings = settings;
     this.inPlace = inPlace;
     this.versions = versions;
     this.current = current;
+    this.warm = warm;
   }
 
   /**
    * Returns the group for the start of its process. The group has no process: that of an earlier
    * start, ending or dead, would be taken for the new one.
+   *
+   * <p>A warm process gets a group of its own. The group of the notes ends with its process, and
+   * would lose its angular variables and queued runs although it has never used that process.
    */
   ManagedInterpreterGroup fresh(GroupRequest request, long epoch) throws IOException {
+    if (warm.test(request.interpreterGroupId())) {
+      return UnlistedGroups.create(setting(request), request.interpreterGroupId());
+    }
     ManagedInterpreterGroup group = group(request);
     if (group.getRemoteInterpreterProcess() != null) {
       forget(group.getId(), epoch - 1, "a new process is being started");
@@ -79,8 +93,7 @@ public final class ZeppelinGroups implements LocalGroups {
     return group;
   }
 
-  /** Returns the requested group, and creates it from this server's settings if necessary. */
-  private ManagedInterpreterGroup group(GroupRequest request) throws IOException {
+  private InterpreterSetting setting(GroupRequest request) throws IOException {
     InterpreterSetting setting = settings.getByName(request.settingName());
     if (setting == null) {
       throw new IOException(
@@ -88,11 +101,16 @@ public final class ZeppelinGroups implements LocalGroups {
               + request.settingName()
               + ": install the interpreter on every server");
     }
+    return setting;
+  }
+
+  /** Returns the requested group, and creates it from this server's settings if necessary. */
+  private ManagedInterpreterGroup group(GroupRequest request) throws IOException {
     ExecutionContext context = new ExecutionContext();
     context.setUser(request.userName());
     context.setNoteId(request.noteId());
     context.setInterpreterGroupId(request.interpreterGroupId());
-    return setting.getOrCreateInterpreterGroup(context);
+    return setting(request).getOrCreateInterpreterGroup(context);
   }
 
   /** Lets Zeppelin start the group's process on this server. */
@@ -240,7 +258,10 @@ public final class ZeppelinGroups implements LocalGroups {
   @Override
   public void close(String interpreterGroupId) {
     ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
-    if (group != null) {
+    // Otherwise its runs have not reached the process, and wait for the next one.
+    boolean attached =
+        inPlace.get(interpreterGroupId).isPresent() || epochsHere.containsKey(interpreterGroupId);
+    if (group != null && attached) {
       // Not by Zeppelin's close: that stops whichever process the group has in the cluster by then.
       settings.removeInterpreterGroup(interpreterGroupId);
       List.copyOf(group.values()).forEach(interpreters -> abortAndDrop(group, interpreters));

@@ -218,7 +218,10 @@ public final class ZeppelinProcesses implements LocalInterpreters {
 
   private void discard(ManagedInterpreterGroup group, Set<Long> older) {
     RemoteInterpreterProcess failed = group.getRemoteInterpreterProcess();
-    settings.removeInterpreterGroup(group.getId());
+    // Groups with the same id are equal. That of a warm process is not listed.
+    if (settings.getInterpreterGroupById(group.getId()) == group) {
+      settings.removeInterpreterGroup(group.getId());
+    }
     if (failed != null && !(failed instanceof AttachedProcess)) {
       try {
         failed.stop();

@@ -177,6 +177,7 @@ final class Release010 implements ZeppelinRelease {
         SERVICES,
         NoteConnections.TABLE,
         JobQueue.QUEUE,
+        UnlistedGroups.NEW,
         SiteSettings.PROPERTIES,
         TicketEntries.NEW,
         ProcessServer.GROUP,

@@ -69,6 +69,7 @@ final class Release011 extends SinceRelease011 {
         INDEX_PARAGRAPH,
         NoteConnections.TABLE,
         JobQueue.QUEUE,
+        UnlistedGroups.NEW,
         SiteSettings.PROPERTIES,
         TicketEntries.NEW,
         ProcessServer.GROUP,

@@ -107,6 +107,7 @@ abstract class SinceRelease012 extends SinceRelease011 {
             INDEX_PARAGRAPH,
             NoteConnections.TABLE,
             JobQueue.QUEUE,
+            UnlistedGroups.NEW,
             SiteSettings.PROPERTIES,
             TicketEntries.NEW,
             ProcessServer.GROUP,

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -32,23 +31,20 @@ public final class Replacement {
 
   private final Metadata metadata;
   private final InterpreterCluster cluster;
-  private final LocalGroups groups;
   private final boolean warming;
 
   /**
    * @param warming whether this server warms processes itself
    */
-  public Replacement(
-      Metadata metadata, InterpreterCluster cluster, LocalGroups groups, boolean warming) {
+  public Replacement(Metadata metadata, InterpreterCluster cluster, boolean warming) {
     this.metadata = metadata;
     this.cluster = cluster;
-    this.groups = groups;
     this.warming = warming;
   }
 
   /**
-   * Call before the paragraph is queued, because the end of the process removes its queue. Blocks
-   * until the process has ended. After a failure, the paragraph itself reports the obstacle.
+   * Call before the paragraph is queued. Blocks until the process has ended. After a failure, the
+   * paragraph itself reports the obstacle.
    */
   public void before(Paragraph paragraph) {
     String name = paragraph.getIntpText();
@@ -60,8 +56,7 @@ public final class Replacement {
       if (conf instanceof ConfInterpreter && paragraph.isEnabled()) {
         ManagedInterpreterGroup group = (ManagedInterpreterGroup) conf.getInterpreterGroup();
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
-        long ended = clear(group.getInterpreterSetting().getId(), group.getId(), end);
-        groups.forget(group.getId(), ended, "its process has ended");
+        clear(group.getInterpreterSetting().getId(), group.getId(), end);
       }
     } catch (InterpreterNotFoundException | IOException | RuntimeException e) {
       LOGGER.info("Warm process not replaced paragraph={}: {}", paragraph.getId(), e.toString());
@@ -70,8 +65,7 @@ public final class Replacement {
     }
   }
 
-  /** Returns the epoch of the process that it has ended; 0 for none. */
-  private long clear(String settingId, String group, long endNanos)
+  private void clear(String settingId, String group, long endNanos)
       throws IOException, InterruptedException {
     long ended = 0;
     while (System.nanoTime() - endNanos < 0) {
@@ -91,6 +85,5 @@ public final class Replacement {
       }
       TimeUnit.MILLISECONDS.sleep(RECHECK_MILLIS);
     }
-    return ended;
   }
 }

@@ -183,7 +183,7 @@ final class Warmer {
     }
     wishes.remove(wish);
     try {
-      warm(wish, server);
+      warm(wish, server, host);
     } catch (IOException | RuntimeException e) {
       wishes.failed(wish, System.nanoTime());
       LOGGER.warn("Process not warmed group={}: {}", wish.group(), e.getMessage());
@@ -193,7 +193,8 @@ final class Warmer {
     return true;
   }
 
-  private void warm(Wish wish, String server) throws IOException, InterruptedException {
+  private void warm(Wish wish, String server, String host)
+      throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Optional<RunningProcess> started = cluster.startWarm(wish.request(), server, wish.keepMillis());
     if (started.isEmpty()) {
@@ -215,7 +216,11 @@ final class Warmer {
     } catch (IOException | RuntimeException e) {
       // A stop on request says nothing about the setting.
       if (!stopped.get() && !isStopping(process)) {
-        cluster.warm().endIfUnused(process.ref(), "its warm-up has failed");
+        // Runs that wait get the next process, and thus their own result of opening and precode.
+        if (!cluster.warm().endIfUnused(process.ref(), "its warm-up has failed")
+            && cluster.warmUps().holds(host)) {
+          cluster.stop(process);
+        }
         throw e;
       }
     }

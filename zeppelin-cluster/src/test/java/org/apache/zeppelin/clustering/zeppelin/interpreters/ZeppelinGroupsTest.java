@@ -39,7 +39,7 @@ public class ZeppelinGroupsTest {
   private final AttachedProcesses inPlace = new AttachedProcesses();
   private final CurrentParagraph current = new CurrentParagraph(() -> null);
   private final ZeppelinGroups groups =
-      new ZeppelinGroups(settings, inPlace, (id, index) -> 0, current);
+      new ZeppelinGroups(settings, inPlace, (id, index) -> 0, current, id -> false);
 
   @Test
   public void aGroupThatIsCreatedDuringAChangeIsRemovedWithItsProcess() throws Exception {
