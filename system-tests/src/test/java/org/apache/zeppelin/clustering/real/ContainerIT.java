@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.ports.FreePorts;
@@ -39,8 +40,11 @@ public class ContainerIT {
   private static final long LIMIT = 1_536 * MIB;
   private static final int FILE_MIB = 64;
 
-  /** The default of the module, which dev/cluster.sh overrides. */
-  private static final double THRESHOLD = 0.95;
+  /** The part of the limit that the page cache fills: the module's default threshold. */
+  private static final double FULL = 0.95;
+
+  /** Lower, so that processes can exceed it and stay far from the limit. */
+  private static final double THRESHOLD = 0.7;
 
   /** Shows that the variables reach the server, and how it warns of an unknown one. */
   private static final String MISSPELLED = "ZEPPELIN_CLUSTER_WEIGTH";
@@ -62,6 +66,11 @@ public class ContainerIT {
     List<String> options = new ArrayList<>();
     options.addAll(List.of("--set", "zeppelin.cluster.placement.threshold.memory=" + THRESHOLD));
     options.addAll(List.of("--set", "zeppelin.cluster.placement.wait.ms=30000"));
+    for (String setting :
+        List.of(
+            "warm=true", "idle.check.ms=200", "heartbeat.interval.ms=300", "load.window.ms=300")) {
+      options.addAll(List.of("--set", "zeppelin.cluster." + setting));
+    }
     options.addAll(List.of("--env", MISSPELLED + "=1"));
     for (String variable : variablesOfService()) {
       options.addAll(List.of("--env", "ZEPPELIN_CLUSTER_" + variable));
@@ -121,6 +130,61 @@ public class ContainerIT {
     String pid = cluster.run(1, "%sample pid").success();
     List<String> processes = Files.readAllLines(memory.resolve("cgroup.procs"));
     assertTrue(pid + " is not among " + processes, processes.contains(pid));
+  }
+
+  @Test
+  public void aStartThatWaitsForMemoryStopsWarmProcessesFirstThenIdleOnesThatMay()
+      throws Exception {
+    assumeTrue(unlimited, unlimited.isEmpty());
+    String evict = "zeppelin.cluster.idle.evict.ms";
+    cluster.sampleSetting("small", Map.of(evict, "500"));
+    cluster.sampleSetting("staying", Map.of());
+    cluster.sampleSetting("last", Map.of());
+    cluster.run(1, "%small echo a").success();
+    awaitEvictable("small");
+    long heap = (long) (THRESHOLD * LIMIT - load().get("memoryUsed").getAsLong()) / MIB + 128;
+    String options = "-XX:+AlwaysPreTouch -Xms" + heap + "m -Xmx" + heap + "m";
+    cluster.sampleSetting(
+        "large",
+        Map.of("ZEPPELIN_INTP_MEM", options, evict, "500", "zeppelin.cluster.warm", "true"));
+    try (Browser reader = Browser.connect(cluster, 1)) {
+      reader.open(cluster.note(1, "large", "%large echo a"));
+      awaitOverThreshold(true);
+    }
+
+    cluster.run(1, "%staying echo a").success();
+    assertEquals(Set.of("small", "staying"), ownSettings());
+
+    cluster.run(1, "%large echo a").success();
+    awaitEvictable("large");
+    awaitOverThreshold(true);
+    cluster.run(1, "%last echo a").success();
+    // The small one has been idle longer, so it goes first, although that is not enough.
+    assertEquals(Set.of("staying", "last"), ownSettings());
+    awaitOverThreshold(false);
+  }
+
+  private static void awaitEvictable(String setting) throws IOException, InterruptedException {
+    cluster.await(
+        "the limit of " + setting,
+        () -> cluster.statusOfProcess(setting),
+        process -> process.has("evictable") && process.get("evictable").getAsBoolean());
+  }
+
+  private static void awaitOverThreshold(boolean over) throws IOException, InterruptedException {
+    cluster.await(
+        "the change of the memory",
+        () -> load().get("memoryUsed").getAsLong(),
+        used -> (used > THRESHOLD * LIMIT) == over);
+  }
+
+  /** The settings with a running process, without that of another case. */
+  private static Set<String> ownSettings() throws IOException, InterruptedException {
+    return cluster.processes(1).stream()
+        .filter(process -> process.get("state").getAsString().equals("RUNNING"))
+        .map(process -> process.get("setting").getAsString())
+        .filter(setting -> !setting.equals("sample"))
+        .collect(Collectors.toSet());
   }
 
   @Test
@@ -191,7 +255,7 @@ public class ContainerIT {
   private static void fillPageCache() throws IOException, InterruptedException {
     String script = "echo $$ >\"$1\" && exec dd if=/dev/zero of=\"$2\" bs=1M count=$3 conv=fsync";
     String processes = memory.resolve("cgroup.procs").toString();
-    for (long written = 0; usage() <= THRESHOLD * LIMIT; written += FILE_MIB * MIB) {
+    for (long written = 0; usage() <= FULL * LIMIT; written += FILE_MIB * MIB) {
       assertTrue("the kernel counts only " + usage() + " bytes", written < 2 * LIMIT);
       String file = DISK.newFile().getAbsolutePath();
       cluster.execute(List.of("sh", "-c", script, "sh", processes, file, String.valueOf(FILE_MIB)));
