@@ -64,7 +64,9 @@ struct InterpreterParam {
   2: required string sessionId,
   3: required string className,
   4: required string userName,
-  5: required map<string, string> properties
+  5: required map<string, string> properties,
+  /** All classes that the caller creates in the session. One commit can record them. */
+  50: optional set<string> sessionClasses
 }
 
 /** A paragraph's run: its output goes to `server` from now on. */

@@ -37,6 +37,10 @@ final class ManagedProcess {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Map<String, Set<String>> classesBySession = new HashMap<>();
   private final Set<String> certain = new HashSet<>();
+
+  /** Interpreters that this server has recorded, but not yet requested from the process. */
+  private final Set<String> absent = new HashSet<>();
+
   private final Set<String> closing = new HashSet<>();
   private final Object sessionsLock = new Object();
   private final Object entryLock = new Object();
@@ -169,20 +173,29 @@ final class ManagedProcess {
       if (certain.contains(name(session, className))) {
         return;
       }
-      if (recorded(session, className)) {
-        if (process.hasInterpreter(session, className)) {
-          certain.add(name(session, className));
-          return;
-        }
-      } else {
-        Map<String, Set<String>> with = sessions();
-        with.computeIfAbsent(session, id -> new HashSet<>()).add(className);
-        record.write(with);
-        classesBySession.computeIfAbsent(session, id -> new HashSet<>()).add(className);
+      if (!recorded(session, className)) {
+        recordSession(param, record);
       }
-      process.createInterpreter(session, className, param.getUserName(), param.getProperties());
+      if (absent.remove(name(session, className)) || !process.hasInterpreter(session, className)) {
+        process.createInterpreter(session, className, param.getUserName(), param.getProperties());
+      }
       certain.add(name(session, className));
     }
+  }
+
+  /** Also records the classes that the caller creates next. The caller must hold the lock. */
+  private void recordSession(InterpreterParam param, Record record) throws StaleException {
+    String session = param.getSessionId();
+    Set<String> added = new HashSet<>(Set.of(param.getClassName()));
+    if (param.isSetSessionClasses()) {
+      added.addAll(param.getSessionClasses());
+    }
+    added.removeIf(className -> recorded(session, className));
+    Map<String, Set<String>> with = sessions();
+    with.computeIfAbsent(session, id -> new HashSet<>()).addAll(added);
+    record.write(with);
+    classesBySession.computeIfAbsent(session, id -> new HashSet<>()).addAll(added);
+    added.forEach(className -> absent.add(name(session, className)));
   }
 
   /**
@@ -294,6 +307,7 @@ final class ManagedProcess {
       // The interpreters of the last session are closed when the process stops.
       if (classes != null && (!last || process.existing())) {
         classes.forEach(className -> certain.remove(name(sessionId, className)));
+        classes.forEach(className -> absent.remove(name(sessionId, className)));
         closeInTime(() -> {}, Map.of(sessionId, classes));
         if (!last) {
           record.write(sessions());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -13,6 +14,8 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -53,6 +56,57 @@ public class ManagedProcessTest {
         () -> managed.closeSession("session", () -> {}, sessions -> {}));
     managed.createInterpreter(PARAM, sessions -> {});
     verify(process, times(2)).createInterpreter("session", "a.B", "ann", Map.of());
+  }
+
+  @Test
+  public void oneCommitRecordsAllInterpretersOfASession() throws Exception {
+    List<Map<String, Set<String>>> commits = new ArrayList<>();
+    for (String name : List.of("a.B", "a.C", "a.B", "a.C")) {
+      managed.createInterpreter(oneOfTwo(name), commits::add);
+    }
+    assertEquals(List.of(Map.of("session", Set.of("a.B", "a.C"))), commits);
+    verify(process).createInterpreter("session", "a.B", "ann", Map.of());
+    verify(process).createInterpreter("session", "a.C", "ann", Map.of());
+    verify(process, never()).hasInterpreter(any(), any());
+  }
+
+  /** The process may have created the interpreter although the answer was lost. */
+  @Test
+  public void anInterpreterIsNotCreatedTwiceAfterAFailedCall() throws Exception {
+    managed.createInterpreter(oneOfTwo("a.B"), sessions -> {});
+    doThrow(new IllegalStateException("no answer"))
+        .when(process)
+        .createInterpreter(any(), any(), any(), any());
+    assertThrows(
+        IllegalStateException.class,
+        () -> managed.createInterpreter(oneOfTwo("a.C"), sessions -> {}));
+    when(process.hasInterpreter("session", "a.C")).thenReturn(true);
+    managed.createInterpreter(oneOfTwo("a.C"), sessions -> {});
+    verify(process).createInterpreter("session", "a.C", "ann", Map.of());
+  }
+
+  @Test
+  public void aClosedSessionIsRecordedAgain() throws Exception {
+    when(process.existing()).thenReturn(true);
+    managed.createInterpreter(oneOfTwo("a.B"), sessions -> {});
+    managed.closeSession("session", () -> {}, sessions -> {});
+    List<Map<String, Set<String>>> commits = new ArrayList<>();
+    managed.createInterpreter(oneOfTwo("a.C"), commits::add);
+    assertEquals(List.of(Map.of("session", Set.of("a.B", "a.C"))), commits);
+  }
+
+  @Test
+  public void anInterpreterOfTheFormerManagerIsNotCreatedAgain() throws Exception {
+    ManagedProcess adopted = withSessions(60_000);
+    when(process.hasInterpreter("ann", "a.B")).thenReturn(true);
+    adopted.createInterpreter(oneOfTwo("a.C").setSessionId("ann"), sessions -> {});
+    adopted.createInterpreter(oneOfTwo("a.B").setSessionId("ann"), sessions -> {});
+    verify(process).createInterpreter("ann", "a.C", "ann", Map.of());
+    verify(process, never()).createInterpreter("ann", "a.B", "ann", Map.of());
+  }
+
+  private static InterpreterParam oneOfTwo(String className) {
+    return param("session").setClassName(className).setSessionClasses(Set.of("a.B", "a.C"));
   }
 
   @Test

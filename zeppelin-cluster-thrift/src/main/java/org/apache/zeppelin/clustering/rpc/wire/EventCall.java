@@ -840,13 +840,13 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
             case 5: // UNCHECKED
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set28 = iprot.readSetBegin();
-                  struct.unchecked = new java.util.HashSet<java.lang.String>(2*_set28.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem29;
-                  for (int _i30 = 0; _i30 < _set28.size; ++_i30)
+                  org.apache.thrift.protocol.TSet _set36 = iprot.readSetBegin();
+                  struct.unchecked = new java.util.HashSet<java.lang.String>(2*_set36.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem37;
+                  for (int _i38 = 0; _i38 < _set36.size; ++_i38)
                   {
-                    _elem29 = iprot.readString();
-                    struct.unchecked.add(_elem29);
+                    _elem37 = iprot.readString();
+                    struct.unchecked.add(_elem37);
                   }
                   iprot.readSetEnd();
                 }
@@ -908,9 +908,9 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
           oprot.writeFieldBegin(UNCHECKED_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.unchecked.size()));
-            for (java.lang.String _iter31 : struct.unchecked)
+            for (java.lang.String _iter39 : struct.unchecked)
             {
-              oprot.writeString(_iter31);
+              oprot.writeString(_iter39);
             }
             oprot.writeSetEnd();
           }
@@ -957,9 +957,9 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
       if (struct.isSetUnchecked()) {
         {
           oprot.writeI32(struct.unchecked.size());
-          for (java.lang.String _iter32 : struct.unchecked)
+          for (java.lang.String _iter40 : struct.unchecked)
           {
-            oprot.writeString(_iter32);
+            oprot.writeString(_iter40);
           }
         }
       }
@@ -984,13 +984,13 @@ public class EventCall implements org.apache.thrift.TBase<EventCall, EventCall._
         java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TSet _set33 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.unchecked = new java.util.HashSet<java.lang.String>(2*_set33.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem34;
-            for (int _i35 = 0; _i35 < _set33.size; ++_i35)
+            org.apache.thrift.protocol.TSet _set41 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.unchecked = new java.util.HashSet<java.lang.String>(2*_set41.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem42;
+            for (int _i43 = 0; _i43 < _set41.size; ++_i43)
             {
-              _elem34 = iprot.readString();
-              struct.unchecked.add(_elem34);
+              _elem42 = iprot.readString();
+              struct.unchecked.add(_elem42);
             }
           }
           struct.setUncheckedIsSet(true);

@@ -15,6 +15,7 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
   private static final org.apache.thrift.protocol.TField CLASS_NAME_FIELD_DESC = new org.apache.thrift.protocol.TField("className", org.apache.thrift.protocol.TType.STRING, (short)3);
   private static final org.apache.thrift.protocol.TField USER_NAME_FIELD_DESC = new org.apache.thrift.protocol.TField("userName", org.apache.thrift.protocol.TType.STRING, (short)4);
   private static final org.apache.thrift.protocol.TField PROPERTIES_FIELD_DESC = new org.apache.thrift.protocol.TField("properties", org.apache.thrift.protocol.TType.MAP, (short)5);
+  private static final org.apache.thrift.protocol.TField SESSION_CLASSES_FIELD_DESC = new org.apache.thrift.protocol.TField("sessionClasses", org.apache.thrift.protocol.TType.SET, (short)50);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new InterpreterParamStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new InterpreterParamTupleSchemeFactory();
@@ -24,6 +25,7 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
   private @org.apache.thrift.annotation.Nullable java.lang.String className; // required
   private @org.apache.thrift.annotation.Nullable java.lang.String userName; // required
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> properties; // required
+  private @org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> sessionClasses; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -31,7 +33,11 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     SESSION_ID((short)2, "sessionId"),
     CLASS_NAME((short)3, "className"),
     USER_NAME((short)4, "userName"),
-    PROPERTIES((short)5, "properties");
+    PROPERTIES((short)5, "properties"),
+    /**
+     * All classes that the caller creates in the session. One commit can record them.
+     */
+    SESSION_CLASSES((short)50, "sessionClasses");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -57,6 +63,8 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
           return USER_NAME;
         case 5: // PROPERTIES
           return PROPERTIES;
+        case 50: // SESSION_CLASSES
+          return SESSION_CLASSES;
         default:
           return null;
       }
@@ -100,6 +108,7 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
   }
 
   // isset id assignments
+  private static final _Fields[] optionals = {_Fields.SESSION_CLASSES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -114,6 +123,9 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     tmpMap.put(_Fields.PROPERTIES, new org.apache.thrift.meta_data.FieldMetaData("properties", org.apache.thrift.TFieldRequirementType.REQUIRED, 
         new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.SESSION_CLASSES, new org.apache.thrift.meta_data.FieldMetaData("sessionClasses", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.SetMetaData(org.apache.thrift.protocol.TType.SET, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(InterpreterParam.class, metaDataMap);
@@ -157,6 +169,10 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
       java.util.Map<java.lang.String,java.lang.String> __this__properties = new java.util.HashMap<java.lang.String,java.lang.String>(other.properties);
       this.properties = __this__properties;
     }
+    if (other.isSetSessionClasses()) {
+      java.util.Set<java.lang.String> __this__sessionClasses = new java.util.HashSet<java.lang.String>(other.sessionClasses);
+      this.sessionClasses = __this__sessionClasses;
+    }
   }
 
   @Override
@@ -171,6 +187,7 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     this.className = null;
     this.userName = null;
     this.properties = null;
+    this.sessionClasses = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -309,6 +326,53 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     }
   }
 
+  public int getSessionClassesSize() {
+    return (this.sessionClasses == null) ? 0 : this.sessionClasses.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getSessionClassesIterator() {
+    return (this.sessionClasses == null) ? null : this.sessionClasses.iterator();
+  }
+
+  public void addToSessionClasses(java.lang.String elem) {
+    if (this.sessionClasses == null) {
+      this.sessionClasses = new java.util.HashSet<java.lang.String>();
+    }
+    this.sessionClasses.add(elem);
+  }
+
+  /**
+   * All classes that the caller creates in the session. One commit can record them.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Set<java.lang.String> getSessionClasses() {
+    return this.sessionClasses;
+  }
+
+  /**
+   * All classes that the caller creates in the session. One commit can record them.
+   */
+  public InterpreterParam setSessionClasses(@org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> sessionClasses) {
+    this.sessionClasses = sessionClasses;
+    return this;
+  }
+
+  public void unsetSessionClasses() {
+    this.sessionClasses = null;
+  }
+
+  /** Returns true if field sessionClasses is set (has been assigned a value) and false otherwise */
+  public boolean isSetSessionClasses() {
+    return this.sessionClasses != null;
+  }
+
+  public void setSessionClassesIsSet(boolean value) {
+    if (!value) {
+      this.sessionClasses = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -352,6 +416,14 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
       }
       break;
 
+    case SESSION_CLASSES:
+      if (value == null) {
+        unsetSessionClasses();
+      } else {
+        setSessionClasses((java.util.Set<java.lang.String>)value);
+      }
+      break;
+
     }
   }
 
@@ -373,6 +445,9 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
 
     case PROPERTIES:
       return getProperties();
+
+    case SESSION_CLASSES:
+      return getSessionClasses();
 
     }
     throw new java.lang.IllegalStateException();
@@ -396,6 +471,8 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
       return isSetUserName();
     case PROPERTIES:
       return isSetProperties();
+    case SESSION_CLASSES:
+      return isSetSessionClasses();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -458,6 +535,15 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
         return false;
     }
 
+    boolean this_present_sessionClasses = true && this.isSetSessionClasses();
+    boolean that_present_sessionClasses = true && that.isSetSessionClasses();
+    if (this_present_sessionClasses || that_present_sessionClasses) {
+      if (!(this_present_sessionClasses && that_present_sessionClasses))
+        return false;
+      if (!this.sessionClasses.equals(that.sessionClasses))
+        return false;
+    }
+
     return true;
   }
 
@@ -484,6 +570,10 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     hashCode = hashCode * 8191 + ((isSetProperties()) ? 131071 : 524287);
     if (isSetProperties())
       hashCode = hashCode * 8191 + properties.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetSessionClasses()) ? 131071 : 524287);
+    if (isSetSessionClasses())
+      hashCode = hashCode * 8191 + sessionClasses.hashCode();
 
     return hashCode;
   }
@@ -542,6 +632,16 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
     }
     if (isSetProperties()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.properties, other.properties);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetSessionClasses(), other.isSetSessionClasses());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetSessionClasses()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.sessionClasses, other.sessionClasses);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -609,6 +709,16 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
       sb.append(this.properties);
     }
     first = false;
+    if (isSetSessionClasses()) {
+      if (!first) sb.append(", ");
+      sb.append("sessionClasses:");
+      if (this.sessionClasses == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.sessionClasses);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -727,6 +837,24 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 50: // SESSION_CLASSES
+              if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
+                {
+                  org.apache.thrift.protocol.TSet _set22 = iprot.readSetBegin();
+                  struct.sessionClasses = new java.util.HashSet<java.lang.String>(2*_set22.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem23;
+                  for (int _i24 = 0; _i24 < _set22.size; ++_i24)
+                  {
+                    _elem23 = iprot.readString();
+                    struct.sessionClasses.add(_elem23);
+                  }
+                  iprot.readSetEnd();
+                }
+                struct.setSessionClassesIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -770,14 +898,28 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
         oprot.writeFieldBegin(PROPERTIES_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.properties.size()));
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter22 : struct.properties.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter25 : struct.properties.entrySet())
           {
-            oprot.writeString(_iter22.getKey());
-            oprot.writeString(_iter22.getValue());
+            oprot.writeString(_iter25.getKey());
+            oprot.writeString(_iter25.getValue());
           }
           oprot.writeMapEnd();
         }
         oprot.writeFieldEnd();
+      }
+      if (struct.sessionClasses != null) {
+        if (struct.isSetSessionClasses()) {
+          oprot.writeFieldBegin(SESSION_CLASSES_FIELD_DESC);
+          {
+            oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.sessionClasses.size()));
+            for (java.lang.String _iter26 : struct.sessionClasses)
+            {
+              oprot.writeString(_iter26);
+            }
+            oprot.writeSetEnd();
+          }
+          oprot.writeFieldEnd();
+        }
       }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
@@ -803,10 +945,24 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
       oprot.writeString(struct.userName);
       {
         oprot.writeI32(struct.properties.size());
-        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter23 : struct.properties.entrySet())
+        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter27 : struct.properties.entrySet())
         {
-          oprot.writeString(_iter23.getKey());
-          oprot.writeString(_iter23.getValue());
+          oprot.writeString(_iter27.getKey());
+          oprot.writeString(_iter27.getValue());
+        }
+      }
+      java.util.BitSet optionals = new java.util.BitSet();
+      if (struct.isSetSessionClasses()) {
+        optionals.set(0);
+      }
+      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetSessionClasses()) {
+        {
+          oprot.writeI32(struct.sessionClasses.size());
+          for (java.lang.String _iter28 : struct.sessionClasses)
+          {
+            oprot.writeString(_iter28);
+          }
         }
       }
     }
@@ -826,18 +982,32 @@ public class InterpreterParam implements org.apache.thrift.TBase<InterpreterPara
         struct.userName = iprot.readString();
         struct.setUserNameIsSet(true);
         {
-          org.apache.thrift.protocol.TMap _map24 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.properties = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map24.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key25;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val26;
-          for (int _i27 = 0; _i27 < _map24.size; ++_i27)
+          org.apache.thrift.protocol.TMap _map29 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.properties = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map29.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key30;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val31;
+          for (int _i32 = 0; _i32 < _map29.size; ++_i32)
           {
-            _key25 = iprot.readString();
-            _val26 = iprot.readString();
-            struct.properties.put(_key25, _val26);
+            _key30 = iprot.readString();
+            _val31 = iprot.readString();
+            struct.properties.put(_key30, _val31);
           }
         }
         struct.setPropertiesIsSet(true);
+        java.util.BitSet incoming = iprot.readBitSet(1);
+        if (incoming.get(0)) {
+          {
+            org.apache.thrift.protocol.TSet _set33 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.sessionClasses = new java.util.HashSet<java.lang.String>(2*_set33.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem34;
+            for (int _i35 = 0; _i35 < _set33.size; ++_i35)
+            {
+              _elem34 = iprot.readString();
+              struct.sessionClasses.add(_elem34);
+            }
+          }
+          struct.setSessionClassesIsSet(true);
+        }
       } finally {
         prot.decrementRecursionDepth();
       }

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.interpreter.InterpreterInfo;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
@@ -210,6 +211,11 @@ public final class InterpreterProcessProvider {
             interpreter.getClassName(),
             interpreter.getUserName() == null ? "" : interpreter.getUserName(),
             strings(properties));
+    // Zeppelin creates all interpreters of a session, one after another.
+    param.setSessionClasses(
+        interpreter.getInterpreterGroup().getInterpreterSetting().getInterpreterInfos().stream()
+            .map(InterpreterInfo::getClassName)
+            .collect(Collectors.toSet()));
     cluster.createInterpreter(place.get().process(), param);
     return true;
   }
