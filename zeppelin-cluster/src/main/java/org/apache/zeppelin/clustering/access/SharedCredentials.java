@@ -52,7 +52,7 @@ public final class SharedCredentials {
   }
 
   /** Returns the credentials as far as this server has applied the log. */
-  Map<String, String> local(String user) throws IOException {
+  public Map<String, String> local(String user) throws IOException {
     return open(user, metadata.local().get(Keys.credential(user)));
   }
 

@@ -9,6 +9,7 @@ import java.util.WeakHashMap;
 import org.apache.zeppelin.clustering.access.Edits;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.scheduler.JobProgressPoller;
 import org.apache.zeppelin.user.UserCredentials;
 
 /**
@@ -32,7 +33,7 @@ public final class CredentialGateway {
   }
 
   public UserCredentials get(String user) throws IOException {
-    Map<String, String> stored = named(user) ? shared.of(user) : Map.of();
+    Map<String, String> stored = named(user) ? read(user) : Map.of();
     UserCredentials credentials = CredentialJson.credentials(stored);
     given.put(credentials, stored);
     return credentials;
@@ -62,6 +63,15 @@ public final class CredentialGateway {
               return rest;
             })
         .containsKey(entity);
+  }
+
+  /**
+   * Zeppelin reads the credentials for each poll of a run's progress, twice a second. This server's
+   * copy is at least as new as the one that the run has got.
+   */
+  private Map<String, String> read(String user) throws IOException {
+    boolean polls = Thread.currentThread() instanceof JobProgressPoller;
+    return polls ? shared.local(user) : shared.of(user);
   }
 
   private static boolean named(String user) {
