@@ -7,6 +7,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterStarter;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.check.StartCheck;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.IdleWebThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.MenuEntry;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -32,6 +33,7 @@ public final class ZeppelinStarter implements ClusterStarter {
     }
     StartCheck.require(zeppelin, Releases.presentVersion(), getClass().getClassLoader());
     MenuEntry.add(configuration);
+    IdleWebThreads.setDefaultTimeout(configuration);
     module = ClusterModule.create(ClusterSettings.read(configuration), zeppelin);
     return Optional.of(module);
   }
