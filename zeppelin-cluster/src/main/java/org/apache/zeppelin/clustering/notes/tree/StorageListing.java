@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.tree;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +24,13 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.ProbeNote;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings the files that others have added to a shared storage, moved or deleted there into the
@@ -40,6 +41,8 @@ import org.apache.zeppelin.clustering.servers.Servers;
  * of notes is its last listing. Any thread may call.
  */
 public final class StorageListing implements MetadataListener {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
 
   private static final int COMMITTED_TOGETHER = 1_000;
 
@@ -89,6 +92,15 @@ public final class StorageListing implements MetadataListener {
       show();
       return Set.of();
     }
+    Set<String> added = new HashSet<>();
+    while (!compare(session, added)) {
+      LOGGER.debug("Another server has listed the storage meanwhile");
+    }
+    return added;
+  }
+
+  /** Returns false if another listing was committed first. */
+  private boolean compare(String session, Set<String> added) throws IOException {
     Map<String, String> first = store.list();
     MetadataView view = metadata.latest();
     Map<String, Optional<String>> found = differences(first, view);
@@ -101,11 +113,10 @@ public final class StorageListing implements MetadataListener {
     found.keySet().removeIf(id -> paths.containsKey(id) && store.exists(id, paths.get(id)));
     // A folder that is not mounted is empty.
     fence.require(session);
-    Set<String> added = Set.copyOf(Sets.difference(found.keySet(), paths.keySet()));
+    added.addAll(Sets.difference(found.keySet(), paths.keySet()));
     found.forEach((noteId, path) -> paths.compute(noteId, (id, former) -> path.orElse(null)));
     permissions.commit(paths);
-    commit(view, found);
-    return added;
+    return commit(view, found);
   }
 
   /** Returns the place of each file that differs from its path; empty for a missing file. */
@@ -124,7 +135,11 @@ public final class StorageListing implements MetadataListener {
     return found;
   }
 
-  private void commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
+  /**
+   * Each request requires that no other listing came between. That one may have added a note which
+   * a user has removed since, and the entries do not show this.
+   */
+  private boolean commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
     List<Command> commands = new ArrayList<>();
     // Missing files come first, because others can have their paths.
     found.entrySet().stream()
@@ -135,17 +150,28 @@ public final class StorageListing implements MetadataListener {
               commands.add(
                   EntryCommands.found(file.getKey(), version, file.getValue().orElse(null)));
             });
-    if (!follower.hasTree(view)) {
-      EntryValue value = EntryValue.lock(new LockEntry(servers.id(), ""));
-      commands.add(Command.put(new PutCommand(Keys.STORAGE_LISTED, value)));
-    }
-    for (List<Command> part : Lists.partition(commands, COMMITTED_TOGETHER)) {
+    long listed = EntryCommands.version(view.get(Keys.STORAGE_LISTED));
+    EntryValue mark = EntryValue.lock(new LockEntry(servers.id(), ""));
+    for (int from = 0; from < commands.size() || listed == 0; from += COMMITTED_TOGETHER) {
+      int to = Math.min(from + COMMITTED_TOGETHER, commands.size());
+      List<Command> part = new ArrayList<>(commands.subList(from, to));
+      // The tree exists only when the first listing is complete.
+      boolean marks = listed > 0 || to == commands.size();
+      part.add(
+          marks
+              ? EntryCommands.set(Keys.STORAGE_LISTED, listed, mark)
+              : EntryCommands.requireAbsent(Keys.STORAGE_LISTED));
       Result result = Blocking.await(metadata.commit(part));
+      if (result.getCode() == ResultCode.CONFLICT) {
+        return false;
+      }
       if (result.getCode() != ResultCode.OK) {
         throw new IOException("The tree of notes was not changed: " + result.getMessage());
       }
+      listed = marks ? result.getIndex() : 0;
       follower.follow(result.getIndex());
     }
+    return true;
   }
 
   /** Returns the path of a note's file while the metadata has no tree. */
