@@ -107,7 +107,12 @@ public final class SharedFiles implements MetadataListener {
 
   /** Call this after a note was written. Keeps a new note in the tree. */
   public void written(String noteId) throws IOException {
-    if (metadata.local().notes().draftSession(noteId).isPresent()) {
+    MetadataView view = metadata.local();
+    if (follower.hasTree(view) && view.notes().path(noteId).isEmpty()) {
+      // A draft also ends with its session.
+      throw new IOException("Note " + noteId + " was not saved: it is not in the list of notes");
+    }
+    if (view.notes().draftSession(noteId).isPresent()) {
       openNotes
           .writer()
           .write(
