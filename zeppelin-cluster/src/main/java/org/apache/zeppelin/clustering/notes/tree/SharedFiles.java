@@ -97,7 +97,7 @@ public final class SharedFiles implements MetadataListener {
         return action.at(listing.find(noteId));
       }
       while (view.get(Keys.file(noteId)).isPresent()) {
-        move(view, List.of(noteId));
+        move(List.of(noteId));
         view = metadata.local();
       }
       follower.follow();
@@ -154,24 +154,26 @@ public final class SharedFiles implements MetadataListener {
    *
    * @throws IOException if a file was not moved; the others were
    */
-  private void move(MetadataView view, Collection<String> noteIds) throws IOException {
+  private void move(Collection<String> noteIds) throws IOException {
     List<FileStore.Move> moved = new ArrayList<>();
     List<List<Command>> done = new ArrayList<>();
     IOException failure = null;
     for (String noteId : noteIds) {
       try {
-        Optional<FileStore.Move> move = pending(view, noteId);
-        if (move.isPresent()) {
-          openNotes
-              .writer()
-              .write(
-                  noteId,
-                  (session, claim) -> {
+        openNotes
+            .writer()
+            .write(
+                noteId,
+                (session, claim) -> {
+                  // A view from before the claim can name a move that another owner has completed.
+                  MetadataView view = metadata.local();
+                  Optional<FileStore.Move> move = pending(view, noteId);
+                  if (move.isPresent()) {
                     store.move(session, move.get());
                     moved.add(move.get());
                     done.add(followed(view, move.get(), claim));
-                  });
-        }
+                  }
+                });
       } catch (IOException | RuntimeException e) {
         failure =
             new IOException(
@@ -246,7 +248,7 @@ public final class SharedFiles implements MetadataListener {
     }
     for (List<String> part : Lists.partition(unowned, MOVED_TOGETHER)) {
       attempt(
-          () -> openNotes.claimer().whileUnused(part, claimed -> move(metadata.local(), claimed)));
+          () -> openNotes.claimer().whileUnused(part, this::move));
     }
   }
 
