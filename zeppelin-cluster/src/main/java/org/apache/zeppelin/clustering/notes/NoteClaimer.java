@@ -226,6 +226,11 @@ public final class NoteClaimer {
     }
   }
 
+  /** For an action of {@link #whileUnused}: lets the tasks of an executor write its notes. */
+  public Executor helping(Executor threads) {
+    return writer.helping(threads);
+  }
+
   /** Takes the notes of other servers out of the list, and claims the rest. */
   private Optional<NoteClaims.Claim> claimUnused(List<String> notes) throws IOException {
     while (true) {

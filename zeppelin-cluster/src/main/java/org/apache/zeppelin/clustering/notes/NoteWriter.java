@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -22,9 +23,11 @@ public final class NoteWriter {
   private final NoteClaims claims;
 
   /**
-   * Claims on notes that are only copied. They are separate, so that no request uses these notes.
+   * Claims on notes that the thread only copies or moves. No other thread may use them: it could
+   * save what this server had in memory as a former owner.
    */
-  private final Map<String, NoteClaims.Claim> copying = new ConcurrentHashMap<>();
+  private final ThreadLocal<Map<String, NoteClaims.Claim>> copying =
+      ThreadLocal.withInitial(Map::of);
 
   private final StorageFence fence;
   
@@ -79,7 +82,7 @@ public final class NoteWriter {
       NoteClaims.Claim claim =
           claims
               .get(noteId)
-              .or(() -> Optional.ofNullable(copying.get(noteId)))
+              .or(() -> Optional.ofNullable(copying.get().get(noteId)))
               .orElseThrow(() -> notSaved(noteId, "this server no longer owns it"));
       write.run(claim.session(), claim.version());
     } finally {
@@ -135,15 +138,30 @@ public final class NoteWriter {
             + ". Reload the page to see what is saved, then repeat your last change");
   }
 
-  /** Allows the action to write notes that are not open. */
+  /** Allows the calling thread to write notes that are not open. */
   void whileCopying(Collection<String> noteIds, NoteClaims.Claim claim, OwnerAction action)
       throws IOException {
-    noteIds.forEach(noteId -> copying.put(noteId, claim));
+    copying.set(Maps.toMap(noteIds, noteId -> claim));
     try {
       action.run();
     } finally {
-      noteIds.forEach(copying::remove);
+      copying.remove();
     }
+  }
+
+  /** Returns an executor whose tasks may write the notes that the calling thread copies. */
+  Executor helping(Executor threads) {
+    Map<String, NoteClaims.Claim> copied = copying.get();
+    return task ->
+        threads.execute(
+            () -> {
+              copying.set(copied);
+              try {
+                task.run();
+              } finally {
+                copying.remove();
+              }
+            });
   }
 
   /**

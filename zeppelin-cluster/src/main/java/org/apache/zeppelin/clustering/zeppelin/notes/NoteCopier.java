@@ -126,7 +126,7 @@ final class NoteCopier {
         read.keySet(),
         claimed ->
             claimed.stream()
-                .map(id -> CompletableFuture.runAsync(() -> copy(read.get(id).note), threads))
+                .map(id -> CompletableFuture.runAsync(() -> copy(read.get(id).note), claimer.helping(threads)))
                 .collect(Collectors.toList())
                 .forEach(CompletableFuture::join));
     return taken;
