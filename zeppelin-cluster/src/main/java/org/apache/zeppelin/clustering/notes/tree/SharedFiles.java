@@ -99,7 +99,7 @@ public final class SharedFiles implements MetadataListener {
       }
       while (view.get(Keys.file(noteId)).isPresent()) {
         try {
-          move(view, List.of(noteId));
+          move(List.of(noteId));
         } catch (IOException e) {
           // A file that cannot be moved must not stop the saves of its note.
           Optional<String> place = pending(view, noteId).flatMap(this::formerPlace);
@@ -118,7 +118,12 @@ public final class SharedFiles implements MetadataListener {
 
   /** Call this after a note was written. Keeps a new note in the tree. */
   public void written(String noteId) throws IOException {
-    if (metadata.local().notes().draftSession(noteId).isPresent()) {
+    MetadataView view = metadata.local();
+    if (follower.hasTree(view) && view.notes().path(noteId).isEmpty()) {
+      // A draft also ends with its session.
+      throw new IOException("Note " + noteId + " was not saved: it is not in the list of notes");
+    }
+    if (view.notes().draftSession(noteId).isPresent()) {
       openNotes
           .writer()
           .write(
@@ -169,24 +174,26 @@ public final class SharedFiles implements MetadataListener {
    *
    * @throws IOException if a file was not moved; the others were
    */
-  private void move(MetadataView view, Collection<String> noteIds) throws IOException {
+  private void move(Collection<String> noteIds) throws IOException {
     List<FileStore.Move> moved = new ArrayList<>();
     List<List<Command>> done = new ArrayList<>();
     IOException failure = null;
     for (String noteId : noteIds) {
       try {
-        Optional<FileStore.Move> move = pending(view, noteId);
-        if (move.isPresent()) {
-          openNotes
-              .writer()
-              .write(
-                  noteId,
-                  (session, claim) -> {
+        openNotes
+            .writer()
+            .write(
+                noteId,
+                (session, claim) -> {
+                  // A view from before the claim can name a move that another owner has completed.
+                  MetadataView view = metadata.local();
+                  Optional<FileStore.Move> move = pending(view, noteId);
+                  if (move.isPresent()) {
                     boolean gone = store.move(session, move.get()) && move.get().to().isEmpty();
- moved.add(move.get());
- done.add(followed(view, noteId, claim, gone));
-                  });
-        }
+                    moved.add(move.get());
+                    done.add(followed(view, noteId, claim, gone));
+                  }
+                });
       } catch (IOException | RuntimeException e) {
         failure =
             new IOException(
@@ -260,7 +267,7 @@ public final class SharedFiles implements MetadataListener {
     }
     for (List<String> part : Lists.partition(unowned, MOVED_TOGETHER)) {
       attempt(
-          () -> openNotes.claimer().whileUnused(part, claimed -> move(metadata.local(), claimed)));
+          () -> openNotes.claimer().whileUnused(part, this::move));
     }
   }
 
