@@ -40,7 +40,7 @@ public class PermissionChangeTest {
     when(metadata.update(any(), any())).thenReturn(OptionalLong.of(7));
     when(metadata.applied(anyLong())).thenReturn(CompletableFuture.completedFuture(view));
     Permissions permissions =
-        new Permissions(metadata, mock(Servers.class), owners, null, note -> events.add("checked"));
+        new Permissions(metadata, mock(Servers.class), owners, note -> events.add("checked"));
     permissions.change("n", before -> before);
     assertEquals(List.of("unlocked", "checked"), events);
   }

@@ -133,7 +133,7 @@ public class PermissionCopiesTest extends PermissionServers {
       Map<String, Permission> wanted = Map.of("before", readers(ANNS, "bob"), "after", ANNS);
       TestNodes.await("the list follows all permissions", () -> lists.contains(wanted));
       TestNodes.await("the file has all permissions", () -> files.contains(wanted));
-      permissions.get(0).gone(List.of("after"));
+      remove("after");
       Map<String, Permission> left = Map.of("before", readers(ANNS, "bob"));
       TestNodes.await("the list follows the removal", () -> lists.contains(left));
       follower.close();

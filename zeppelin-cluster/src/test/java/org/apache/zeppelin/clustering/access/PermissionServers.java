@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import static org.junit.Assert.assertEquals;
 
 import java.io.IOException;
@@ -17,7 +20,6 @@ import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteSettings;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.PathLocks;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -54,7 +56,7 @@ public abstract class PermissionServers {
     }
 
     @Override
-    public void reload(String noteId, long index) {}
+    public void reload(String noteId) {}
 
     @Override
     public void place(String noteId) {}
@@ -103,7 +105,6 @@ public abstract class PermissionServers {
               new Peers(node.metadata, node.clients),
               new AnyNotes(),
               new StorageFence(node.metadata),
-              new PathLocks(System::nanoTime),
               Mockito.mock(RemoteBrowser.Factory.class),
               call -> {
                 throw new IllegalStateException("no REST here");
@@ -119,7 +120,6 @@ public abstract class PermissionServers {
               node.metadata,
               node.servers,
               notes.owners(),
-              (key, commands) -> node.metadata.commit(commands),
               changed::add));
     }
     TestNodes.start(nodes);
@@ -141,6 +141,12 @@ public abstract class PermissionServers {
   void make(int server, String noteId, Permission first) throws IOException {
     own(server, noteId);
     permissions.get(server).first(noteId, first);
+  }
+
+  /** Deletes the permissions, as the removal of a note does. */
+  void remove(String noteId) {
+    Blocking.await(
+        nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.permission(noteId)))));
   }
 
   static Permission readers(Permission permission, String... names) {

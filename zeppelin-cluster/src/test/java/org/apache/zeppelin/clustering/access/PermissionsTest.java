@@ -127,7 +127,7 @@ public class PermissionsTest extends PermissionServers {
   @Test
   public void aRemovedNoteHasNoPermissions() throws Exception {
     make(0, "n", ANNS);
-    permissions.get(0).gone(List.of("n"));
+    remove("n");
     TestNodes.await("the permissions are deleted", () -> permissions.get(2).of("n").isEmpty());
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cron;
 
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -388,7 +389,8 @@ public class CronCoordinatorTest {
   @Test
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
     local(0).hold(NOTE, 1);
-    local(0).firings.removed(NOTE, true);
+    // The state machine deletes the firing together with the note.
+    Blocking.await(nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.firing(NOTE)))));
     local(0).ended(NOTE);
     assertEquals(0, local(0).uses.get());
   }
@@ -632,7 +634,7 @@ public class CronCoordinatorTest {
     TestNodes.await(
         "the other server has the schedule",
         () -> "0 0 5 * * ?".equals(local(2).schedules.get(NOTE)));
-    local(1).firings.removed(NOTE, true);
+    local(1).firings.scheduleChanged(NOTE, null);
     TestNodes.await("the schedule is removed", () -> "never".equals(local(0).schedules.get(NOTE)));
     assertTrue(local(1).schedules.isEmpty());
   }

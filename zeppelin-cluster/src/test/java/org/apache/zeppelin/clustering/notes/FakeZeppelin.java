@@ -52,7 +52,6 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
 
   final List<String> recovered = new CopyOnWriteArrayList<>();
   final Set<String> busy = ConcurrentHashMap.newKeySet();
-  final PathLocks paths = new PathLocks(System::nanoTime);
   final StorageFence fence;
   final OpenNotes notes;
 
@@ -82,7 +81,6 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
             new Peers(node.metadata, node.clients),
             this,
             fence,
-            paths,
             this,
             this::rest,
             (key, commands) -> node.metadata.commit(commands),
@@ -169,7 +167,7 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
   public void followed(long index) {}
 
   @Override
-  public void reload(String noteId, long index) {
+  public void reload(String noteId) {
     keptWhileRead = notes.owners().keeps(noteId);
     memory.put(noteId, new ArrayList<>(storage.get(noteId)));
   }

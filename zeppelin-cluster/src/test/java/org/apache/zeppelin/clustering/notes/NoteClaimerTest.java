@@ -2,8 +2,6 @@
 package org.apache.zeppelin.clustering.notes;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
@@ -42,8 +40,7 @@ public class NoteClaimerTest {
 
   private NoteClaimer claimer() {
     StorageFence fence = new StorageFence(metadata);
-    PathLocks paths = new PathLocks(System::nanoTime);
-    NoteWriter writer = new NoteWriter(claims, fence, paths, (session, reason) -> {}, 0);
+    NoteWriter writer = new NoteWriter(claims, fence, (session, reason) -> {}, 0, System::nanoTime);
     RetryingWriter retryingWriter = (key, commands) -> metadata.commit(commands);
     return new NoteClaimer(
         metadata,
@@ -68,45 +65,6 @@ public class NoteClaimerTest {
     return CompletableFuture.completedFuture(new Result(code, sessions.size()));
   }
 
-  /** The metadata accepted an earlier claim, but this server did not get the answer. */
-  @Test
-  public void aNoteIsUnusedIfOnlyALostClaimOfThisServerNamesItsOwner() throws IOException {
-    EntryValue owner = EntryValue.note(new NoteEntry("s", "session"));
-    Result conflict =
-        new Result(ResultCode.CONFLICT, 5).setCurrent(new Entry(Keys.note(NOTE), owner, 4, 4, 4));
-    List<Long> versions = new ArrayList<>();
-    when(metadata.local()).thenReturn(MetadataState.empty());
-    when(metadata.applied(anyLong()))
-        .thenReturn(CompletableFuture.completedFuture(MetadataState.empty()));
-    when(metadata.commit(any()))
-        .thenAnswer(
-            call -> {
-              List<Command> commands = call.getArgument(0);
-              if (commands.size() > 1) {
-                versions.add(commands.get(1).getCompareAndSet().getExpectedVersion());
-              }
-              return CompletableFuture.completedFuture(
-                  versions.size() == 1 ? conflict : new Result(ResultCode.OK, 6));
-            });
-    when(servers.id()).thenReturn("s");
-    when(servers.requireSession()).thenReturn("session");
-    when(servers.session()).thenReturn(Optional.of("session"));
-
-    List<String> ran = new ArrayList<>();
-    assertTrue(claimer().whileUnused(NOTE, () -> ran.add(NOTE)));
-    assertEquals(List.of(NOTE), ran);
-    assertEquals(List.of(0L, 4L), versions);
-
-    versions.clear();
-    claims.put(NOTE, new NoteClaims.Claim("session", 4));
-    assertFalse("the note is open", claimer().whileUnused(NOTE, () -> ran.add(NOTE)));
-
-    versions.clear();
-    when(servers.session()).thenReturn(Optional.empty());
-    assertFalse("the lease has lapsed", claimer().whileUnused(NOTE, () -> ran.add(NOTE)));
-    assertEquals(List.of(0L), versions);
-  }
-
   /** The note may run paragraphs, and reading it again would end them. */
   @Test
   public void anOpenNoteIsNotReadAgainWhenTheLeaseIsRenewed() throws IOException {
@@ -119,7 +77,7 @@ public class NoteClaimerTest {
     Entry own = new Entry(Keys.note(NOTE), owner, 4, 4, 4);
     assertEquals(Optional.empty(), claimer().claim(NOTE, Optional.of(own)).other());
     verify(metadata, never()).commit(any());
-    verify(notes, never()).reload(any(), anyLong());
+    verify(notes, never()).reload(any());
   }
 
   @Test
@@ -129,6 +87,7 @@ public class NoteClaimerTest {
         .thenReturn(CompletableFuture.completedFuture(MetadataState.empty()));
     when(metadata.commit(any())).thenAnswer(call -> commit(call.getArgument(0)));
     when(servers.id()).thenReturn("s");
+    when(notes.listed(NOTE)).thenReturn(true);
     when(servers.requireSession()).thenReturn("former", "next");
     when(servers.session()).thenReturn(Optional.of("next"));
 

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.notes;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
@@ -23,12 +22,7 @@ public class NoteWriterTest {
   private final StorageFence fence = new StorageFence(mock(Metadata.class));
   private final List<String> givenUp = new ArrayList<>();
   private final NoteWriter writer =
-      new NoteWriter(
-          claims,
-          fence,
-          new PathLocks(System::nanoTime),
-          (session, why) -> givenUp.add(session),
-          0);
+      new NoteWriter(claims, fence, (session, why) -> givenUp.add(session), 0, System::nanoTime);
 
   @Before
   public void claim() {
@@ -40,13 +34,13 @@ public class NoteWriterTest {
     List<String> open = new ArrayList<>(List.of("session"));
     fence.confirmWith(open::contains);
     writer.confirm("note");
-    assertTrue(fence.accepts("session"));
+    fence.require("session");
 
     open.set(0, "next");
     String message = assertThrows(IOException.class, () -> writer.confirm("note")).getMessage();
     assertTrue(message, message.contains("was not saved"));
     assertEquals(List.of("session"), givenUp);
-    assertFalse("moves and removals", fence.accepts("session"));
+    assertThrows("moves and removals", IOException.class, () -> fence.require("session"));
   }
 
   @Test
@@ -56,7 +50,7 @@ public class NoteWriterTest {
           throw new MetadataException("no majority");
         });
     assertThrows(IOException.class, () -> writer.confirm("note"));
-    assertThrows(IOException.class, () -> fence.accepts("session"));
+    assertThrows(IOException.class, () -> fence.require("session"));
     assertEquals(List.of(), givenUp);
   }
 }

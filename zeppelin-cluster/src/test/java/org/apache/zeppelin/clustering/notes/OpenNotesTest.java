@@ -43,26 +43,26 @@ public class OpenNotesTest extends NoteServers {
     ExecutorService thread = Executors.newSingleThreadExecutor();
     try {
       List<Future<?>> opening = new ArrayList<>();
-      boolean changed =
+      List<String> changed =
           servers
               .get(0)
               .notes
               .claimer()
               .whileUnused(
-                  NOTE,
-                  () -> {
+                  List.of(NOTE),
+                  claimed -> {
                     opening.add(thread.submit(() -> browsers.get(1).say(NOTE, true, "edit")));
                     storage.put(NOTE, List.of("copied"));
                   });
-      assertTrue(changed);
+      assertEquals(List.of(NOTE), changed);
       opening.get(0).get();
       await("the edit has arrived", () -> storage.get(NOTE).equals(List.of("copied", "edit")));
     } finally {
       thread.shutdownNow();
     }
     for (FakeZeppelin server : servers) {
-      assertFalse(
-          server.notes.claimer().whileUnused(NOTE, () -> storage.put(NOTE, List.of("stale"))));
+      assertEquals(List.of(),
+          server.notes.claimer().whileUnused(List.of(NOTE), claimed -> storage.put(NOTE, List.of("stale"))));
     }
     assertEquals(List.of("copied", "edit"), storage.get(NOTE));
   }

@@ -188,8 +188,8 @@ public class ReopenerTest {
 
   /** Otherwise, the user would see an error. */
   @Test
-  public void aNoteThatWasRemovedFromTheDisksIsNotOpenedWhileItIsStillListed() throws Exception {
-    when(owners.isRemoved("note")).thenReturn(true);
+  public void aRemovedNoteIsNotOpenedWhileTheListIsBehind() throws Exception {
+    doAnswer(call -> when(notes.listed("note")).thenReturn(false)).when(notes).followed(index + 1);
     reopener.moved("note", ++index);
     runAll();
     verify(browser, never()).reopen(any());

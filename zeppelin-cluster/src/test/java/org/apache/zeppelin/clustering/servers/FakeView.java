@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,11 @@ final class FakeView implements MetadataView {
   @Override
   public long index() {
     return index;
+  }
+
+  @Override
+  public NoteTree notes() {
+    return MetadataState.empty().notes();
   }
 
   @Override

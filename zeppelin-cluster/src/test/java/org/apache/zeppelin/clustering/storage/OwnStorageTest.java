@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -112,7 +114,19 @@ public class OwnStorageTest {
 
   private void save(int server, long claim, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    storages.get(server).save(NOTE, claim, "/team/plan", text, () -> bytes);
+    storages.get(server).save(NOTE, claim, text, () -> bytes);
+  }
+
+  /** Like {@link #claim} on server 0, for a new note. Its first save keeps it in the tree. */
+  private long create() {
+    String session = nodes.get(0).servers.requireSession();
+    change(new TreeCommand(TreeStep.DRAFT, NOTE).setPath("/team/plan").setSession(session));
+    return claim(0);
+  }
+
+  private void change(TreeCommand change) {
+    Result result = Blocking.await(nodes.get(0).metadata.commit(List.of(Command.tree(change))));
+    assertEquals(ResultCode.OK, result.getCode());
   }
 
   /**
@@ -127,7 +141,7 @@ public class OwnStorageTest {
       String other = "2BBBBBBB" + i;
       List<Command> put = List.of(Commands.put(Keys.note(other), "s0"));
       long owned = Blocking.await(nodes.get(0).metadata.commit(put)).getIndex();
-      storages.get(0).save(other, owned, "/team/" + i, other, () -> bytes);
+      storages.get(0).save(other, owned, other, () -> bytes);
     }
   }
 
@@ -147,7 +161,7 @@ public class OwnStorageTest {
 
   @Test
   public void everyServerReadsWhatTheOwnerHasSaved() throws Exception {
-    long claim = claim(0);
+    long claim = create();
     save(0, claim, "first");
     save(0, claim, "second");
     for (int server = 0; server < 3; server++) {
@@ -275,7 +289,7 @@ public class OwnStorageTest {
     byte[] text = new byte[11 << 20];
     new Random(1).nextBytes(text);
     long claim = claim(0);
-    storages.get(0).save(NOTE, claim, "/large", text, () -> text);
+    storages.get(0).save(NOTE, claim, text, () -> text);
     for (int server = 0; server < 3; server++) {
       assertArrayEquals(text, storages.get(server).read(NOTE));
     }
@@ -326,7 +340,7 @@ public class OwnStorageTest {
   @Category(Slow.class)
   @Test
   public void segmentsThatNoPointerNeedsAreDeletedOnAllServers() throws Exception {
-    long claim = claim(0);
+    long claim = create();
     for (int i = 0; i < 10; i++) {
       save(0, claim, "text " + i);
     }
@@ -334,7 +348,7 @@ public class OwnStorageTest {
       int one = server;
       TestNodes.await("one segment is left", () -> segments(one).size() == 1);
     }
-    storages.get(1).remove(NOTE, List.of());
+    change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
     Result released =
         Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
     assertEquals(ResultCode.OK, released.getCode());
@@ -346,7 +360,7 @@ public class OwnStorageTest {
 
   @Test
   public void revisionsStayWhenTheNoteIsEditedAndMovedAndTheOwnerChanges() throws Exception {
-    long claim = claim(0);
+    long claim = create();
     save(0, claim, "first");
     String first = storages.get(0).checkpoint(NOTE, claim, "one").orElseThrow().getId();
     assertEquals(Optional.empty(), storages.get(0).checkpoint(NOTE, claim, "again"));
@@ -355,7 +369,7 @@ public class OwnStorageTest {
     long next = claim(1);
     storages.get(1).checkpoint(NOTE, next, "two").orElseThrow();
     save(1, next, "fourth");
-    storages.get(2).move(NOTE, "/moved", List.of());
+    change(new TreeCommand(TreeStep.MOVE_NOTE, NOTE).setPath("/moved"));
     for (int server = 0; server < 3; server++) {
       // The list of revisions, and the texts of two revisions and of the note.
       int one = server;
@@ -384,7 +398,7 @@ public class OwnStorageTest {
       storages.get(0).importRevision(NOTE, claim, name, text.getBytes(StandardCharsets.UTF_8));
       assertEquals(Map.of(), storages.get(1).list());
     }
-    save(0, claim, "second");
+    storages.get(0).importNote(NOTE, claim, "/team/plan", "second".getBytes(StandardCharsets.UTF_8));
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(
         List.of("first", "second"),
@@ -396,27 +410,27 @@ public class OwnStorageTest {
 
   @Test
   public void aRemovedNoteCanBeAddedAgainWithItsId() throws Exception {
-    save(0, claim(0), text(1));
-    storages.get(0).remove(NOTE, List.of());
+    save(0, create(), text(1));
+    change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
     // The servers would do this later.
     for (int server = 0; server < nodes.size(); server++) {
       FileUtils.delete(
           directory(server).resolve(NOTE).toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
     }
-    save(0, claim(0), text(1) + "edit");
+    save(0, create(), text(1) + "edit");
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(text(1) + "edit", read(1));
   }
 
   @Test
   public void aFolderMovesAndIsRemovedAsAWhole() throws Exception {
-    long claim = claim(0);
+    long claim = create();
     save(0, claim, "first");
     Blocking.await(nodes.get(0).metadata.get(Keys.NOTE_STORE));
-    storages.get(0).moveFolder("/team", "/group/team", List.of());
+    change(new TreeCommand(TreeStep.MOVE_FOLDER, "/team").setPath("/group/team"));
     assertEquals(Map.of(NOTE, "/group/team/plan"), storages.get(1).list());
     Blocking.await(nodes.get(0).metadata.get(Keys.NOTE_STORE));
-    storages.get(0).removeFolder("/group", List.of());
+    change(new TreeCommand(TreeStep.REMOVE_FOLDER, "/group"));
     assertEquals(Map.of(), storages.get(1).list());
     for (int attempt = 0; attempt < 3; attempt++) {
       assertThrows(IOException.class, () -> save(0, claim, "second"));

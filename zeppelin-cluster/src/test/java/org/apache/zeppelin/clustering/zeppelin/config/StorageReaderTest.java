@@ -132,8 +132,8 @@ public class StorageReaderTest {
   }
 
   @Test
-  public void aSharedStorageNeedsNoNewFormatOfTheMetadata() {
-    assertEquals(2, StorageReader.format(false));
+  public void eachStorageHasItsOwnFormatOfTheMetadata() {
+    assertEquals(4, StorageReader.format(false));
     assertEquals(Format.UNDERSTOOD, StorageReader.format(true));
   }
 }

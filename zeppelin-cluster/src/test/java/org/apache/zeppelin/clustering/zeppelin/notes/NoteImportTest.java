@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import org.apache.zeppelin.clustering.notes.NoteClaimer;
+import org.apache.zeppelin.clustering.metadata.Format;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -42,7 +44,6 @@ import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
-import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
@@ -72,7 +73,7 @@ public class NoteImportTest {
 
   private final Metadata metadata = mock(Metadata.class);
   private final OwnNotebookRepo storage = mock(OwnNotebookRepo.class);
-  private final TreeChanges changes = mock(TreeChanges.class);
+  private final NoteClaimer claimer = mock(NoteClaimer.class);
   private final GitHistory history = mock(GitHistory.class);
   private final NoteImport.Schedules schedules = mock(NoteImport.Schedules.class);
   private final Map<String, NoteInfo> notes = new TreeMap<>();
@@ -104,7 +105,7 @@ public class NoteImportTest {
     when(storage.former()).thenReturn(former);
     when(former.list(any())).thenReturn(notes);
     when(former.get(anyString(), anyString(), any())).thenAnswer(call -> read(call.getArgument(0)));
-    doAnswer(call -> save(call.getArgument(0))).when(storage).save(any(), any());
+    doAnswer(call -> save(call.getArgument(0))).when(storage).importNote(any());
     String session = server + state.index();
     commit(List.of(Commands.open(session, server)));
     Servers servers = mock(Servers.class);
@@ -115,8 +116,7 @@ public class NoteImportTest {
         metadata,
         servers,
         storage,
-        mock(ZeppelinTree.class),
-        changes,
+        claimer,
         new NoteImport.Permissions() {
           @Override
           public void adopt(Map<String, String> paths) {
@@ -180,8 +180,9 @@ public class NoteImportTest {
         .thenAnswer(call -> CompletableFuture.completedFuture(state.list(call.getArgument(0))));
     when(metadata.commit(any()))
         .thenAnswer(call -> CompletableFuture.completedFuture(commit(call.getArgument(0))));
-    when(changes.whileClosed(anyCollection(), any()))
+    when(claimer.whileUnused(anyCollection(), any()))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
+    commit(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     imports = create(SERVER, storage, notes, 0);
     toImport(Map.of(SERVER, 2));
     notes.put("n1", new NoteInfo("n1", "/one"));
@@ -216,24 +217,21 @@ public class NoteImportTest {
     return note;
   }
 
-  private Map<String, Exception> closed(Collection<String> noteIds, TreeChanges.NoteAction action) {
+  /** Passes one note at a time, so that their order is fixed. */
+  private List<String> closed(Collection<String> noteIds, NoteClaimer.UnusedAction action)
+      throws IOException {
     meanwhile.run();
-    Map<String, Exception> failures = new TreeMap<>();
-    for (String noteId : noteIds) {
-      try {
-        if (!claimed.contains(noteId)) {
-          action.run(noteId);
-        }
-      } catch (IOException e) {
-        failures.put(noteId, e);
-      }
+    List<String> unused = new ArrayList<>(noteIds);
+    unused.removeAll(claimed);
+    for (String noteId : unused) {
+      action.run(List.of(noteId));
     }
-    return failures;
+    return unused;
   }
 
   private Object save(Note note) {
     steps.add(note.getId());
-    put(Keys.path(note.getId()), EntryValue.path(new PathEntry(note.getPath())));
+    commit(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
     return null;
   }
 
@@ -242,6 +240,16 @@ public class NoteImportTest {
   public void thePermissionsOfAllNotesAreCommittedBeforeTheFirstNote() {
     imports.attempt();
     assertEquals(List.of("permissions [n1, n2]", "n1", "n2"), steps);
+  }
+
+  /** The import needs the commands of the tree. */
+  @Test
+  public void nothingIsImportedBeforeAllServersAreUpgraded() throws IOException {
+    state = MetadataState.empty();
+    commit(List.of(Commands.raise(Format.OWN_NOTES, "test")));
+    toImport(Map.of(SERVER, 2));
+    assertTrue(create(SERVER, storage, notes, 0).attempt());
+    assertEquals(List.of(), steps);
   }
 
   @Test
@@ -534,31 +542,31 @@ public class NoteImportTest {
   /** Each of thousands of notes would fail, with an entry in the log. */
   @Test
   public void aServerWithoutASessionStopsItsImport() {
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 300; i++) {
       notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
     }
     meanwhile = () -> lost = true;
     assertFalse(imports.attempt());
-    assertTrue("notes: " + paths().size(), paths().size() < 100);
+    assertTrue("notes: " + paths().size(), paths().size() < 300);
     meanwhile = () -> {};
     lost = false;
     assertTrue(imports.attempt());
-    assertEquals(102, paths().size());
+    assertEquals(302, paths().size());
   }
 
   /** With many notes, each new attempt needs minutes before it copies the first one. */
   @Test
-  public void theImportContinuesWhenTheTreeCouldNotBeChanged() throws IOException {
-    for (int i = 0; i < 100; i++) {
+  public void theImportContinuesWhenSomeNotesCouldNotBeClaimed() throws IOException {
+    for (int i = 0; i < 300; i++) {
       notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
     }
-    when(changes.whileClosed(anyCollection(), any()))
-        .thenThrow(new IOException("another server is changing the list of notes"))
+    when(claimer.whileUnused(anyCollection(), any()))
+        .thenThrow(new IOException("no majority"))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
     assertFalse(imports.attempt());
-    assertTrue("notes: " + paths().size(), paths().size() > 50);
+    assertTrue("notes: " + paths().size(), paths().size() > 40);
     assertTrue(imports.attempt());
-    assertEquals(102, paths().size());
+    assertEquals(302, paths().size());
   }
 
   /** The memory must suffice for all notes that are copied at the same time. */
@@ -581,21 +589,7 @@ public class NoteImportTest {
         steps);
   }
 
-  /** Each server reads the whole list when it is published. */
-  @Test
-  public void aLongListIsPublishedLessOften() throws IOException {
-    for (int i = 0; i < 1_000; i++) {
-      put(Keys.path("o" + i), EntryValue.path(new PathEntry("/other/" + i)));
-    }
-    for (int i = 0; i < 100; i++) {
-      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
-    }
-    imports.attempt();
-    assertEquals(1_102, paths().size());
-    verify(changes).notesAdded();
-  }
-
-  /** This takes minutes, and nobody can change the list of notes while a note is claimed. */
+  /** This takes minutes, and nobody can open a note while it is claimed. */
   @Test
   public void theHistoryIsReadBeforeANoteIsClaimed() throws IOException {
     meanwhile = () -> steps.add("claim");
@@ -626,9 +620,8 @@ public class NoteImportTest {
     assertEquals(List.of("a commit", "a text"), report().lines());
   }
 
-  /** Changes of the list of notes wait while a note is claimed. */
   @Test
-  public void manyRevisionsAreCopiedInPartsAndEachOnceAfterAnInterruption() throws IOException {
+  public void eachRevisionIsCopiedOnceAfterAnInterruption() throws IOException {
     List<GitHistory.Version> versions = versions(120);
     List<String> expected =
         versions.stream().map(GitHistory.Version::id).collect(Collectors.toList());
@@ -646,11 +639,11 @@ public class NoteImportTest {
 
     imports.attempt();
     List<String> expectedSteps =
-        new ArrayList<>(List.of("permissions [n1]", "claim", "claim", "claim", "claim"));
+        new ArrayList<>(List.of("permissions [n1]", "claim"));
     assertEquals(expectedSteps, steps);
     assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
     imports.attempt();
-    expectedSteps.addAll(List.of("permissions [n1]", "claim", "claim", "claim", "n1"));
+    expectedSteps.addAll(List.of("permissions [n1]", "claim", "n1"));
     assertEquals(expectedSteps, steps);
     assertEquals(expected, stored);
     NoteImport.requireComplete(metadata);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import java.util.List;
 import static org.junit.Assert.assertThrows;
 
 import java.io.IOException;
@@ -8,13 +9,17 @@ import org.junit.Test;
 
 public class StoragePathTest {
 
+  private static void requireFolder(String path) throws IOException {
+    StoragePath.requireFolderMove("/former", path, List.of());
+  }
+
   @Test
   public void usualPathsAreValid() throws Exception {
     for (String path :
         new String[] {"/a", "/My notes/Sales 2026 (draft).v2", "/~Trash/a/b", "/100% growth"}) {
       StoragePath.requireNote(path);
-      StoragePath.requireFolder(path);
-      StoragePath.requireFolder(path.substring(1));
+      requireFolder(path);
+      requireFolder(path.substring(1));
     }
     StoragePath.requireNote("/notes/backup.zpln");
   }
@@ -37,7 +42,7 @@ public class StoragePathTest {
   @Test
   public void longPathsAreRejected() throws Exception {
     StoragePath.requireNote("/" + "a".repeat(240));
-    StoragePath.requireFolder("/" + "a".repeat(255));
+    requireFolder("/" + "a".repeat(255));
     for (String path :
         new String[] {
           "/" + "a".repeat(241),
@@ -64,8 +69,8 @@ public class StoragePathTest {
           "/mine/.hidden"
         }) {
       assertThrows(path, IOException.class, () -> StoragePath.requireNote(path));
-      assertThrows(path, IOException.class, () -> StoragePath.requireFolder(path));
+      assertThrows(path, IOException.class, () -> requireFolder(path));
     }
-    assertThrows(IOException.class, () -> StoragePath.requireFolder("bob/secret_2ABC.zpln"));
+    assertThrows(IOException.class, () -> requireFolder("bob/secret_2ABC.zpln"));
   }
 }

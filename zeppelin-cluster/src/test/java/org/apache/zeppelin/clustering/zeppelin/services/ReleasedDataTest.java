@@ -52,7 +52,7 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, Format.OWN_NOTES).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
@@ -82,7 +82,7 @@ public class ReleasedDataTest {
 
   private void assertAllIsThere() throws Exception {
     ClusterSettings settings = settings();
-    assertEquals("own storage", format >= Format.OWN_NOTES, settings.storage().own());
+    assertEquals("own storage", Format.hasOwnNotes(format), settings.storage().own());
     ClusterServices services = new ClusterServices(settings, "test");
     try {
       services.start(

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import static org.junit.Assert.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Request;
+import org.apache.zeppelin.clustering.metadata.wire.RequestId;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+
+/** The real state machine without Raft. Applies each request at once, and calls no listeners. */
+public final class InMemoryMetadata implements Metadata {
+
+  public static final String SERVER = "server";
+
+  /** Open from the start. */
+  public static final String SESSION = "session";
+
+  private volatile MetadataState state = MetadataState.empty();
+  private volatile Consumer<List<Command>> beforeNext = commands -> {};
+  private volatile boolean loseNextAnswer;
+
+  public InMemoryMetadata(int format) {
+    apply(Commands.raise(format, "test"), Commands.open(SESSION, SERVER));
+  }
+
+  /** Runs once, before the next request is applied. An exception fails that request. */
+  public void beforeNextCommit(Consumer<List<Command>> action) {
+    beforeNext = action;
+  }
+
+  /** The next request is applied, but its client gets no answer. */
+  public void loseNextAnswer() {
+    loseNextAnswer = true;
+  }
+
+  /** Applies commands that must succeed. */
+  public void apply(Command... commands) {
+    Result result = append(List.of(commands));
+    assertEquals(result.toString(), ResultCode.OK, result.getCode());
+  }
+
+  public void apply(TreeCommand command) {
+    apply(Command.tree(command));
+  }
+
+  /** Adds a stored note that everybody owns. */
+  public void addNote(String noteId, String path) {
+    apply(EntryCommands.found(noteId, 0, path));
+    setOwners(noteId);
+  }
+
+  public void setOwners(String noteId, String... owners) {
+    PermissionEntry permission =
+        new PermissionEntry(List.of(), List.of(), List.of(), List.of()).setOwners(List.of(owners));
+    apply(Command.put(new PutCommand(Keys.permission(noteId), EntryValue.permission(permission))));
+  }
+
+  /** The paths of all notes, by id. */
+  public Map<String, String> paths() {
+    return state.notes().in("/");
+  }
+
+  private synchronized Result append(List<Command> commands) {
+    long index = state.index() + 1;
+    Request request = new Request(new RequestId("client", index, index), commands);
+    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
+    state = applied.state();
+    return applied.results().get(0);
+  }
+
+  @Override
+  public CompletableFuture<Result> commit(List<Command> commands) {
+    Consumer<List<Command>> before = beforeNext;
+    beforeNext = next -> {};
+    try {
+      before.accept(commands);
+    } catch (MetadataException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    Result result = append(commands);
+    if (loseNextAnswer) {
+      loseNextAnswer = false;
+      return CompletableFuture.failedFuture(
+          new MetadataUnavailableException("no answer", List.of(), null));
+    }
+    return CompletableFuture.completedFuture(result);
+  }
+
+  @Override
+  public String serverId() {
+    return SERVER;
+  }
+
+  @Override
+  public CompletableFuture<Optional<Entry>> get(String key) {
+    return CompletableFuture.completedFuture(state.get(key));
+  }
+
+  @Override
+  public CompletableFuture<List<Entry>> list(String prefix) {
+    return CompletableFuture.completedFuture(state.list(prefix));
+  }
+
+  @Override
+  public MetadataView local() {
+    return state;
+  }
+
+  @Override
+  public CompletableFuture<MetadataView> applied(long index) {
+    return CompletableFuture.completedFuture(state);
+  }
+
+  @Override
+  public CompletableFuture<byte[]> askLeader(String topic, byte[] payload) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<LeaderReply> askLeaderAndRead(String topic, byte[] payload) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<byte[]> askLeaderPatiently(String topic, byte[] payload) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Watch watch(MetadataListener listener) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public MetadataStatus status() {
+    throw new UnsupportedOperationException();
+  }
+}
