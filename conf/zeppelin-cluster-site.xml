@@ -363,6 +363,12 @@
       nothing runs. Then another server can become the owner.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.note.idle.max.bytes</name>
+    <value>67108864</value>
+    <description>Estimated memory, in bytes, of all such notes of one server. Beyond it, the server
+      releases the least recently used ones at once.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.notes.storage</name>
     <value>auto</value>
     <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
@@ -478,7 +484,7 @@
     <name>zeppelin.cluster.notes.former.check.ms</name>
     <value>60000</value>
     <description>Time between two searches for new or changed files in zeppelin.notebook.dir after
-      its import, in milliseconds. Not used with a shared storage.</description>
+      its import, in milliseconds, for each 1,000 files. Not used with a shared storage.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.free.min.bytes</name>

@@ -221,6 +221,14 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
       throws (1: ClusterManagerService.RefusedException refused,
               2: ClusterManagerService.UnavailableException unavailable),
 
+  /**
+   * The files of many segments, in the order of the request, with at most 4 MiB together. A file is
+   * empty if the called server lacks it, or if it does not fit. Earlier releases lack this call.
+   */
+  list<binary> readSegments(1: list<SegmentCall> segments)
+      throws (1: ClusterManagerService.RefusedException refused,
+              2: ClusterManagerService.UnavailableException unavailable),
+
   /** The log index up to which the called server lacks no segment. */
   i64 segmentsComplete() throws (1: ClusterManagerService.UnavailableException unavailable),
 

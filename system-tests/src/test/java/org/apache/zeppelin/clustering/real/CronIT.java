@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
@@ -254,6 +255,89 @@ public class CronIT {
       cluster.script("start", String.valueOf(owner));
       cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
     }
+  }
+
+  /** Server 3 must not show what its own index had before the crash. */
+  @Test
+  public void aServerThatWasDownHasTheSchedulesAndTextsOfThatTime() throws Exception {
+    String edited = ann.note(3, "edited-while-down");
+    String paragraph = "/notebook/" + edited + "/paragraph/" + ann.paragraph(3, edited, "%md");
+    ann.put(3, paragraph, Map.of("text", "%md heron"));
+    String removed = ann.note(3, "ostrich");
+    awaitFound("heron", edited, true);
+    awaitFound("ostrich", removed, true);
+    Scheduled scheduled = new Scheduled(1);
+    String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
+    cluster.script("kill", "3");
+    try {
+      awaitUnowned(edited, removed);
+      ann.put(1, paragraph, Map.of("text", "%md pelican"));
+      ann.delete(1, "/notebook/" + removed);
+      scheduled.schedule(1, "0 0 0 1 1 ? 2099");
+      ann.post(1, drain, Map.of("processes", "stay"));
+      awaitUnowned(edited);
+      ann.delete(1, drain);
+    } finally {
+      cluster.script("start", "3");
+      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+      ann.awaitOnline(SERVERS);
+    }
+    awaitFound("pelican", edited, true);
+    awaitFound("heron", edited, false);
+    awaitFound("ostrich", removed, false);
+    ann.await(
+        "the schedule on server 3",
+        () -> ann.get(3, "/cluster/runs/" + scheduled.id).getAsJsonObject(),
+        runs -> runs.has("cron"));
+    if (RealCluster.hasOwnStorageByDefault()) {
+      assertFalse(cluster.log(3).contains("Skip refresh cron"));
+      assertReadWithoutClaim(edited, paragraph);
+      // TEMP
+      java.util.List<String> ids = new java.util.ArrayList<>();
+      for (int i = 0; i < 90; i++) ids.add(ann.note(1, "m/n" + i, "%md " + "word ".repeat(500)));
+      System.out.println("@@owned " + ann.get(1, "/cluster/notes").getAsJsonArray().size());
+      for (int round = 0; round < 3; round++) {
+        long[] t = new long[60];
+        for (int i = 0; i < 60; i++) { long b = System.nanoTime(); ann.get(round < 2 ? 2 + round : 1, "/notebook/" + ids.get(round < 2 ? i : 89)); t[i] = System.nanoTime() - b; }
+        java.util.Arrays.sort(t);
+        System.out.println("@@unowned, unowned, owned: median us " + t[30] / 1000);
+      }
+      System.out.println("@@owned " + ann.get(1, "/cluster/notes").getAsJsonArray().size());
+      if (System.getProperty("cluster.zeppelin") == null) {
+        cluster.script("kill", "3");
+        Path n = FOLDER.getRoot().toPath().resolve("cluster/n3/raft/notes");
+        Files.move(n, n.resolveSibling("aside"));
+        cluster.script("start", "3");
+        cluster.await("complete", () -> n.toFile().exists() ? n.toFile().list().length : 0, l -> l > 92);
+        System.out.println("@@batches " + (cluster.log(3).split("TEMP together").length - 1) + " dirs " + n.toFile().list().length);
+      }
+      for (int s = 1; s <= 3; s++) cluster.log(s).lines().filter(l -> l.matches("\\s*(WARN|ERROR).*") && !l.matches(".*(Grpc|LogUtils|Scheduler|ClusterFormation|ConfigStorage|exit value).*")).map(l -> l.replaceAll("^.*?\\) - ", "")).map(l -> l.substring(0, Math.min(130, l.length()))).distinct().limit(14).forEach(l -> System.out.println("@@" + l));
+      // END
+    }
+    ann.delete(1, "/notebook/cron/" + scheduled.id);
+  }
+
+  private static void awaitUnowned(String... noteIds) throws Exception {
+    ann.await(
+        "the end of the claims",
+        () -> ann.call(1, "GET", "/cluster/notes", null),
+        all -> all.statusCode() == 200 && Stream.of(noteIds).noneMatch(all.body()::contains));
+  }
+
+  private static void awaitFound(String word, String noteId, boolean found) throws Exception {
+    ann.await(
+        (found ? "a hit for " : "no hit for ") + word,
+        () -> ann.get(3, "/notebook/search?q=" + word).toString(),
+        hits -> hits.contains(noteId) == found);
+  }
+
+  private static void assertReadWithoutClaim(String noteId, String paragraph) throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      assertTrue(ann.get(server, "/notebook/" + noteId).toString().contains("pelican"));
+    }
+    assertFalse(ann.get(1, "/cluster/notes").toString().contains(noteId));
+    ann.put(2, paragraph, Map.of("text", "%md stork"));
+    assertTrue(ann.get(3, paragraph).toString().contains("stork"));
   }
 
   private static void awaitInHistory(Scheduled note, String outcome) throws Exception {

@@ -102,6 +102,9 @@ public interface Cluster {
    */
   void scheduleRefreshed(String noteId) throws IOException;
 
+  /** True if the module sets the schedule of the note, so that Zeppelin need not read it. */
+  boolean readsSchedule(String noteId);
+
   /**
    * Lists the jobs for the job manager page. The callback gets the list too.
    *

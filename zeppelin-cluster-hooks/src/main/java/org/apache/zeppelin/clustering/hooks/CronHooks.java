@@ -29,14 +29,27 @@ final class CronHooks {
   static final class Refreshed {
     private Refreshed() {}
 
+    /** Zeppelin calls the method for each note at its start, and would parse all of them. */
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.Argument(0) String noteId) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.readsSchedule(noteId);
+    }
+
     /**
      * Zeppelin's method declares no exception, but the user who changes the schedule must see the
      * error.
      */
     @Advice.OnMethodExit
-    static void exit(@Advice.Argument(0) String noteId) {
+    static void exit(
+        @Advice.Enter boolean skipped,
+        @Advice.Argument(0) String noteId,
+        @Advice.Return(readOnly = false) boolean scheduled) {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
+      if (skipped) {
+        // Otherwise Zeppelin 0.10 loads the note, in order to unload it.
+        scheduled = true;
+      } else if (cluster != null) {
         try {
           cluster.scheduleRefreshed(noteId);
         } catch (IOException e) {

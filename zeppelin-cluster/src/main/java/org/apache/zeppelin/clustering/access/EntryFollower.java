@@ -30,7 +30,7 @@ final class EntryFollower implements MetadataListener {
       Metadata metadata, String prefix, ExecutorService executor, Consumer<String> update) {
     EntryFollower follower = new EntryFollower(prefix, executor, update);
     Watch watch = metadata.watch(follower);
-    watch.start().list(prefix).forEach(entry -> follower.schedule(entry.getKey()));
+    watch.start().versions(prefix).keySet().forEach(name -> follower.schedule(prefix + name));
     return watch;
   }
 

@@ -73,9 +73,17 @@ public final class FormerPermissions {
 
   /** Counts the notes that wait for their permissions. */
   public static long lockedNotes(MetadataView view) {
-    return view.list(Keys.PERMISSION_PREFIX).stream()
-        .filter(entry -> entry.getValue().getPermission().getOwners().containsAll(NOBODY))
+    return view.versions(Keys.PERMISSION_PREFIX).keySet().stream()
+        .filter(noteId -> isLocked(view, noteId))
         .count();
+  }
+
+  /** Returns whether a note waits for its permissions. */
+  public static boolean isLocked(MetadataView view, String noteId) {
+    return view.read(
+            Keys.permission(noteId),
+            entry -> entry.getValue().getPermission().getOwners().containsAll(NOBODY))
+        .orElse(false);
   }
 
   /** Returns the entry of the file for a note. */

@@ -21,7 +21,7 @@ public interface LocalPermissions {
   void show();
 
   /**
-   * Writes the permissions of all notes to the file. Called some seconds after one or more calls of
+   * Writes the permissions of all notes to the file. Called some time after one or more calls of
    * {@link #follow}, and when this server stops.
    */
   void save();

@@ -20,10 +20,15 @@ public final class PermissionFollower implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PermissionFollower.class);
   private static final long SHOW_MILLIS = 200;
 
-  /**
-   * The file has all notes. Writing it for each new note would cost more than creating the note.
-   */
   private static final long SAVE_MILLIS = 5_000;
+
+  /**
+   * The file has all notes, so it waits for one change in this many notes, for {@link
+   * #LATEST_SAVE_MINUTES} or for the stop. The cost of a change then does not grow with the file.
+   */
+  private static final int NOTES_PER_CHANGE = 1_000;
+
+  private static final long LATEST_SAVE_MINUTES = 15;
 
   private final Metadata metadata;
   private final LocalPermissions local;
@@ -32,17 +37,25 @@ public final class PermissionFollower implements AutoCloseable {
   // Accessed only by the executor.
   private boolean shows;
   private boolean saves;
+  private int unsaved;
+  private int savedNotes;
 
   private Watch watch;
 
   public PermissionFollower(Metadata metadata, LocalPermissions local) {
+    this(metadata, local, DaemonThreads.scheduler("cluster-permissions"));
+  }
+
+  PermissionFollower(Metadata metadata, LocalPermissions local, ScheduledExecutorService executor) {
     this.metadata = metadata;
     this.local = local;
-    this.executor = DaemonThreads.scheduler("cluster-permissions");
+    this.executor = executor;
   }
 
   public void start() {
     watch = EntryFollower.start(metadata, Keys.PERMISSION_PREFIX, executor, this::copy);
+    DaemonThreads.repeat(
+        executor, this::save, LATEST_SAVE_MINUTES, LATEST_SAVE_MINUTES, TimeUnit.MINUTES);
   }
 
   private void copy(String noteId) {
@@ -53,11 +66,12 @@ public final class PermissionFollower implements AutoCloseable {
               .local()
               .get(Keys.permission(noteId))
               .map(e -> Permission.of(e.getValue().getPermission())));
+      unsaved++;
       if (!shows) {
         shows = true;
         executor.schedule(this::show, SHOW_MILLIS, TimeUnit.MILLISECONDS);
       }
-      if (!saves) {
+      if (!saves && unsaved >= savedNotes / NOTES_PER_CHANGE) {
         saves = true;
         executor.schedule(this::save, SAVE_MILLIS, TimeUnit.MILLISECONDS);
       }
@@ -76,10 +90,12 @@ public final class PermissionFollower implements AutoCloseable {
   }
 
   private void save() {
-    if (!saves) {
+    saves = false;
+    if (unsaved == 0) {
       return;
     }
-    saves = false;
+    unsaved = 0;
+    savedNotes = metadata.local().versions(Keys.PERMISSION_PREFIX).size();
     try {
       local.save();
     } catch (RuntimeException e) {

@@ -44,9 +44,6 @@ public interface LocalCron {
    */
   void schedule(String noteId, String cron);
 
-  /**
-   * Sets all schedules from the stored notes. Called when changes of schedules may have been
-   * missed.
-   */
+  /** Sets schedules from the stored notes. Called when changes of them may have been missed. */
   void scheduleAll();
 }

@@ -8,7 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Writes files so that they survive a power loss. To create or replace a file, {@link #write} the
@@ -74,6 +78,32 @@ public class DurableFiles {
   public void move(Path unfinished, Path file) throws IOException {
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     flushNames(file.toAbsolutePath().getParent());
+  }
+
+  /**
+   * Gives many files their final names, and creates their directories, but not the parents of
+   * those. After a failure, none of the names and new directories exists.
+   *
+   * @param unfinished the files by their final names, which must not exist
+   */
+  public void moveAll(Map<Path, Path> unfinished) throws IOException {
+    Deque<Path> created = new ArrayDeque<>();
+    try {
+      for (Map.Entry<Path, Path> each : unfinished.entrySet()) {
+        Path directory = each.getKey().getParent();
+        if (!Files.isDirectory(directory)) {
+          created.push(Files.createDirectory(directory));
+          PrivateFiles.make(directory);
+        }
+        created.push(Files.move(each.getValue(), each.getKey(), StandardCopyOption.ATOMIC_MOVE));
+      }
+      for (Path directory : created.stream().map(Path::getParent).collect(Collectors.toSet())) {
+        flushNames(directory);
+      }
+    } catch (IOException e) {
+      created.forEach(name -> name.toFile().delete());
+      throw e;
+    }
   }
 
   /**

@@ -22,6 +22,9 @@ public final class FormerDirectory {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(FormerDirectory.class);
 
+  /** A larger directory is checked less often, so that an idle server stays idle. */
+  private static final int FILES_PER_PERIOD = 1_000;
+
   private final Path directory;
   private final Path marker;
   private final OriginalFiles files;
@@ -29,6 +32,8 @@ public final class FormerDirectory {
 
   /** Ids of the notes that the import reads again at this start, so that a repair is no news. */
   private Set<String> retried = Set.of();
+
+  private int pauses;
 
   /**
    * Create this object before the import of this start begins.
@@ -54,6 +59,10 @@ public final class FormerDirectory {
    * @param storeId the id of the cluster's notes; a restore changes it, and all files
    */
   public void check(String storeId) {
+    if (pauses > 0) {
+      pauses--;
+      return;
+    }
     try {
       compare(".former-notes-" + storeId);
     } catch (IOException e) {
@@ -96,5 +105,6 @@ public final class FormerDirectory {
       files.write(list, String.join("\n", present).getBytes(StandardCharsets.UTF_8));
     }
     retried = Set.of();
+    pauses = present.size() / FILES_PER_PERIOD;
   }
 }

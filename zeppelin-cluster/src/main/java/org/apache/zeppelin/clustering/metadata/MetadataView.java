@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -27,6 +28,11 @@ public interface MetadataView {
    */
   <T> Optional<T> read(String key, Function<Entry, T> reader);
 
+  /** Returns the version of the entry; 0 if there is none. */
+  default long version(String key) {
+    return read(key, Entry::getVersion).orElse(0L);
+  }
+
   /** Returns the entries whose keys start with the prefix, sorted by key. */
   List<Entry> list(String prefix);
 
@@ -35,6 +41,15 @@ public interface MetadataView {
    * Unlike {@link #list}, this copies no entry.
    */
   Map<String, Long> versions(String prefix);
+
+  /**
+   * Returns the rests of the keys with the prefix whose entries were created, changed or deleted
+   * since an earlier view. The work depends on the number of changes, not on the number of entries,
+   * unless a snapshot was installed in between. A periodic task needs no {@link Watch} for this.
+   *
+   * @param earlier null for all keys with the prefix
+   */
+  Set<String> changedSince(MetadataView earlier, String prefix);
 
   /** Number of interpreter processes that the server manages. */
   int processes(String manager);

@@ -23,6 +23,19 @@ public interface LocalNotes {
    */
   void reload(String noteId, long index) throws IOException;
 
+  /**
+   * Reads a note that has no owner from the storage again, for a request that changes nothing.
+   *
+   * @return false if only an owner can answer: the note cannot be read, or has runs to continue
+   */
+  boolean readUnowned(String noteId);
+
+  /** Removes a note that this server does not own from memory. Nothing can save that object. */
+  void forget(String noteId);
+
+  /** Estimates the memory of a note that this server owns, in bytes. */
+  long bytes(String noteId);
+
   /** Sets the path of the note in memory to the path in the list of notes. */
   void place(String noteId) throws IOException;
 

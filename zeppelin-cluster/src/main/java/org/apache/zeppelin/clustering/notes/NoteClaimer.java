@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,7 @@ public final class NoteClaimer {
         case CLAIM_OVER:
         default:
           long version = EntryCommands.version(entry);
-          Result result = commitClaim(noteId, session, version);
+          Result result = commitClaim(noteId, session, version, OpenedNotes.record(noteId));
           if (result.getCode() == ResultCode.OK) {
             return taken(noteId, new NoteClaims.Claim(session, result.getIndex()));
           }
@@ -98,10 +99,11 @@ public final class NoteClaimer {
   /**
    * @param version 0 if no server owns the note, otherwise the version of the entry to replace
    */
-  private Result commitClaim(String noteId, String session, long version) throws IOException {
+  private Result commitClaim(String noteId, String session, long version, Command... with) throws IOException {
     fence.admit(session);
-    return Blocking.await(
-        metadata.commit(NoteCommands.claim(noteId, servers.id(), session, version)));
+    List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, version));
+    commands.addAll(List.of(with));
+    return Blocking.await(metadata.commit(commands));
   }
 
   /**
@@ -151,6 +153,7 @@ public final class NoteClaimer {
     fence.admit(session);
     List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, 0));
     commands.addAll(with);
+    commands.add(OpenedNotes.record(noteId));
     Result result = Blocking.await(metadata.commit(commands));
     if (result.getCode() == ResultCode.OK) {
       claims.beginTaking(noteId);

@@ -49,7 +49,12 @@ public final class NoteReleaser {
       if (notes.listed(noteId)) {
         notes.save(noteId);
       }
-      release(noteId);
+      synchronized (claims.monitor(noteId)) {
+        release(noteId);
+        if (!claims.keeps(noteId)) {
+          notes.forget(noteId);
+        }
+      }
     } catch (IOException | RuntimeException | Error e) {
       LOGGER.warn("Note not saved, this server keeps it note={}", noteId, e);
     }

@@ -10,6 +10,7 @@ public final class NoteSettings {
   private final int maxWaiting;
   private final int maxWaitingCalls;
   private final long idleMillis;
+  private final long idleMaxBytes;
 
   /**
    * @param forwardMillis how long a user's message is retried before the user gets an error
@@ -22,6 +23,7 @@ public final class NoteSettings {
    *     browser's message to be handled; the same limit applies separately to REST calls
    * @param idleMillis how long an owner keeps a note that no browser shows and in which nothing
    *     runs
+   * @param idleMaxBytes estimated memory of all such notes of one owner
    */
   public NoteSettings(
       long forwardMillis,
@@ -29,13 +31,15 @@ public final class NoteSettings {
       long callMillis,
       int maxWaiting,
       int maxWaitingCalls,
-      long idleMillis) {
+      long idleMillis,
+      long idleMaxBytes) {
     this.forwardMillis = forwardMillis;
     this.handlingMillis = handlingMillis;
     this.callMillis = callMillis;
     this.maxWaiting = maxWaiting;
     this.maxWaitingCalls = maxWaitingCalls;
     this.idleMillis = idleMillis;
+    this.idleMaxBytes = idleMaxBytes;
   }
 
   long forwardMillis() {
@@ -61,5 +65,9 @@ public final class NoteSettings {
 
   long idleMillis() {
     return idleMillis;
+  }
+
+  long idleMaxBytes() {
+    return idleMaxBytes;
   }
 }

@@ -49,11 +49,16 @@ final class NoteUses {
     return true;
   }
 
-  /** Ends all uses that the calling thread has begun with {@link #enterAsThread}. */
-  void exitAll() {
+  /**
+   * Ends all uses that the calling thread has begun with {@link #enterAsThread}.
+   *
+   * @return the ids of their notes
+   */
+  List<String> exitAll() {
     List<String> mine = ofThread.get();
     mine.forEach(this::exit);
     ofThread.remove();
+    return mine;
   }
 
   /**

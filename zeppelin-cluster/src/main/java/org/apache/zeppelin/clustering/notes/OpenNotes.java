@@ -45,6 +45,7 @@ public final class OpenNotes implements AutoCloseable {
   private final NoteClaimer claimer;
   private final NoteOwners owners;
   private final NoteUses uses;
+  private final UnownedNotes unowned;
   private final NoteMoves moves;
   private final UserRequests requests;
   private final Reopener reopener;
@@ -101,6 +102,7 @@ public final class OpenNotes implements AutoCloseable {
             new NoteTakers(metadata, servers.id(), peers, settings.callMillis()),
             () -> leaving || servers.drain().isPresent());
     this.uses = new NoteUses(nanoTicker);
+    this.unowned = new UnownedNotes(metadata, notes, claims);
     this.moves =
         new NoteMoves(owners, releaser, uses, notes, settings.handlingMillis(), nanoTicker);
     VisitEndNotifier visitEnds =
@@ -113,7 +115,9 @@ public final class OpenNotes implements AutoCloseable {
             uses,
             claimer,
             new BrowserForwarder(servers, calls, views, release),
-            new RestForwarder(calls, peers, settings, release));
+            new RestForwarder(calls, peers, settings, release),
+            unowned,
+            this::requestEnded);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
     this.abandoned =
@@ -155,7 +159,11 @@ public final class OpenNotes implements AutoCloseable {
             restCalls);
     this.cleanup =
         new PeriodicCleanup(
-            owners, notes, moves, remoteBrowsers, restCalls, settings.idleMillis(), nanoTicker);
+            owners, notes, moves, remoteBrowsers, restCalls, new IdleNotes(settings.idleMillis(), settings.idleMaxBytes()), nanoTicker);
+  }
+
+  private void requestEnded(String noteId) {
+    cleanup.requestEnded(noteId, this::soon);
   }
 
   private void soon(Runnable work) {
@@ -282,6 +290,11 @@ public final class OpenNotes implements AutoCloseable {
   /** Determines which server may change a note. */
   public NoteOwners owners() {
     return owners;
+  }
+
+  /** Notes that this server reads without a claim. */
+  public UnownedNotes unowned() {
+    return unowned;
   }
 
   /** Claims notes that this server creates or copies. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -25,13 +26,22 @@ public final class UserRequests {
   private final NoteClaimer claimer;
   private final BrowserForwarder browsers;
   private final RestForwarder rest;
+  private final UnownedNotes unowned;
+  private final Consumer<String> ended;
 
+  /**
+   * @param ended gets the id of a note when a request no longer uses it
+   */
   UserRequests(
       LocalNotes notes,
       NoteUses uses,
       NoteClaimer claimer,
       BrowserForwarder browsers,
-      RestForwarder rest) {
+      RestForwarder rest,
+      UnownedNotes unowned,
+      Consumer<String> ended) {
+    this.unowned = unowned;
+    this.ended = ended;
     this.notes = notes;
     this.uses = uses;
     this.claimer = claimer;
@@ -99,6 +109,20 @@ public final class UserRequests {
     return rest.forward(call);
   }
 
+  /** True if a request that changes nothing probably needs no owner. Does not block. */
+  public boolean isUnowned(String noteId) {
+    return unowned.isReadable(noteId);
+  }
+
+  /**
+   * Prepares a note for a request that changes nothing. Call this after a linearizable read.
+   *
+   * @return false if the request must be forwarded; true if this server's Zeppelin can handle it
+   */
+  public boolean loadUnowned(String noteId) {
+    return unowned.load(noteId);
+  }
+
   /**
    * Claims a note that the calling thread is about to add. This server keeps the note at least
    * until the calling thread calls {@link #handled}.
@@ -139,6 +163,6 @@ public final class UserRequests {
 
   /** Call this when the calling thread has completed a user's request, or has failed to. */
   public void handled() {
-    uses.exitAll();
+    uses.exitAll().forEach(ended);
   }
 }

@@ -252,6 +252,11 @@ public final class DeferredService implements ClusterService.Iface {
   }
 
   @Override
+  public List<ByteBuffer> readSegments(List<SegmentCall> wanted) throws TException {
+    return segments().readSegments(wanted);
+  }
+
+  @Override
   public long segmentsComplete() throws TException {
     return segments().segmentsComplete();
   }

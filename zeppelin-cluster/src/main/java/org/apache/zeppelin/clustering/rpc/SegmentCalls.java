@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.rpc;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -12,6 +13,8 @@ public interface SegmentCalls {
   void storeSegment(SegmentCall call) throws TException;
 
   ByteBuffer readSegment(String noteId, SegmentPointer segment, long offset) throws TException;
+
+  List<ByteBuffer> readSegments(List<SegmentCall> segments) throws TException;
 
   long segmentsComplete() throws TException;
 }

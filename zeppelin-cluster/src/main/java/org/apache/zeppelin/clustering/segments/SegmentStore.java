@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.io.Closer;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,8 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
@@ -37,6 +43,7 @@ public final class SegmentStore {
   private static final Pattern NOTE_ID = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,127}");
   private static final String UNFINISHED = ".unfinished";
   private static final String DAMAGED = ".damaged";
+  private static final String CHECKED = ".checked";
 
   /** Reads from an open segment. */
   @FunctionalInterface
@@ -184,6 +191,62 @@ public final class SegmentStore {
       writer.write(segment.content(), 0, segment.content().length);
       writer.finish();
     }
+  }
+
+  /** Divides notes into the groups that {@link #writeAll} stores together. */
+  public Collection<List<String>> groups(Collection<String> noteIds) {
+    return noteIds.stream().collect(Collectors.groupingBy(locks::of)).values();
+  }
+
+  /**
+   * Stores many segments. All files of a {@link #groups group} get their names before the first
+   * name is flushed, so the file system commits its journal once for all of them.
+   *
+   * @param files the contents of the segments, by note id
+   * @throws IOException if some segments were not stored
+   */
+  public void writeAll(Map<String, Map<SegmentRef, byte[]>> files) throws IOException {
+    for (List<String> group : groups(files.keySet())) {
+      try (Closer writers = Closer.create()) {
+        Map<Path, Path> flushed = new HashMap<>();
+        for (String noteId : group) {
+          for (Map.Entry<SegmentRef, byte[]> each : files.get(noteId).entrySet()) {
+            SegmentWriter writer = writers.register(write(noteId, each.getKey()));
+            writer.write(each.getValue(), 0, each.getValue().length);
+            flushed.put(file(noteId, each.getKey().id()), writer.flush());
+          }
+        }
+        synchronized (locks.of(group.get(0))) {
+          flushed.keySet().removeIf(file -> file.toFile().exists());
+          disk.moveAll(flushed);
+          for (Path file : flushed.keySet()) {
+            deleteDamaged(file);
+          }
+        }
+      }
+    }
+  }
+
+  /** The log index that {@link #setChecked} has stored; 0 if there is none. */
+  public long checked() {
+    try {
+      return Long.parseLong(Files.readString(directory.resolve(CHECKED)));
+    } catch (IOException | NumberFormatException e) {
+      return 0;
+    }
+  }
+
+  /** Tests whether a file of a note was added, renamed or deleted after {@link #setChecked}. */
+  public Predicate<String> changedSinceChecked() {
+    long millis = directory.resolve(CHECKED).toFile().lastModified();
+    return noteId -> !isNoteId(noteId) || folder(noteId).toFile().lastModified() > millis;
+  }
+
+  /** Stores the log index up to which this directory has all segments, for the next start. */
+  public void setChecked(long index) throws IOException {
+    Path file = unfinished.resolve(CHECKED);
+    disk.write(file, Long.toString(index).getBytes(StandardCharsets.US_ASCII));
+    disk.move(file, directory.resolve(CHECKED));
   }
 
   /** Moves a file whose content is complete and on disk to its final name. */

@@ -85,6 +85,12 @@ public final class SegmentWriter implements Closeable {
    * @throws DamagedSegmentException if the bytes are not those of the segment
    */
   public void finish() throws IOException {
+    flush();
+    store.add(noteId, segment, file);
+  }
+
+  /** Checks the content, and writes it to disk under a temporary name, which is the result. */
+  Path flush() throws IOException {
     if (length < segment.length()) {
       throw damaged("it has " + length + " of " + segment.length() + " bytes");
     }
@@ -97,7 +103,7 @@ public final class SegmentWriter implements Closeable {
     } catch (IOException e) {
       throw notWritten(e);
     }
-    store.add(noteId, segment, file);
+    return file;
   }
 
   private IOException damaged(String fault) {

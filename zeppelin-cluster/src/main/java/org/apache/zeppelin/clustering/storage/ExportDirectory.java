@@ -13,9 +13,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.slf4j.Logger;
@@ -43,6 +45,8 @@ final class ExportDirectory {
   /** Has the files of removed notes. Zeppelin ignores folders whose names start with a dot. */
   static final String REMOVED = ".removed";
 
+  private static final int NOTES_PER_MOVE = 1_000;
+
   private final Path directory;
   private final long freeMinBytes;
   private final FileNames names;
@@ -51,8 +55,8 @@ final class ExportDirectory {
   private boolean opened;
   private long newestMillis;
 
-  /** As in the file of the paths; null until this object has written it. */
-  private Map<String, String> paths;
+  /** Changes of paths that the file of the paths lacks. */
+  private long unrecordedPaths;
 
   /** The file of a note. */
   private static final class Copy {
@@ -166,12 +170,29 @@ final class ExportDirectory {
     return copy == null ? OptionalLong.empty() : OptionalLong.of(copy.committedMillis);
   }
 
+  /**
+   * Returns whether changed paths call for {@link #writePaths}. A file with a substitute name needs
+   * its entry at once. Other names give the path themselves, and wait until a thousandth of the
+   * notes have moved, so that the cost of a move does not depend on the number of notes.
+   *
+   * @param moved ids of the notes that were added, moved or removed
+   * @param now true if no change may wait
+   */
+  boolean needsPaths(Set<String> moved, Function<String, Optional<String>> paths, boolean now) {
+    unrecordedPaths += moved.size();
+    return (unrecordedPaths > 0 && (now || unrecordedPaths >= copies.size() / NOTES_PER_MOVE))
+        || moved.stream()
+            .anyMatch(id -> paths.apply(id).filter(path -> isSubstituted(id, path)).isPresent());
+  }
+
+  private static boolean isSubstituted(String noteId, String path) {
+    return !NoteFiles.path(FileNames.PORTABLE.of(noteId, path)).equals(path);
+  }
+
   /** Records the paths of all notes, by id. Call this before their files are written or moved. */
   void writePaths(Map<String, String> present) throws IOException {
-    if (!present.equals(paths)) {
-      NoteFiles.writePaths(directory, present);
-      paths = Map.copyOf(present);
-    }
+    NoteFiles.writePaths(directory, present);
+    unrecordedPaths = 0;
   }
 
   static void requireSpace(Path directory, long bytes, long freeMinBytes) throws IOException {
@@ -241,11 +262,14 @@ final class ExportDirectory {
   }
 
   /**
-   * Moves the file of a removed note to the folder {@code .removed}.
+   * Moves the file of a removed note to the folder {@code .removed}, if there is one.
    *
    * @param nowMillis wall clock, for {@link #expire}
    */
   void remove(String noteId, long nowMillis) throws IOException {
+    if (!copies.containsKey(noteId)) {
+      return;
+    }
     Path file = copies.get(noteId).file;
     if (Files.exists(file)) {
       Path kept = directory.resolve(REMOVED).resolve(directory.relativize(file));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.content.ImportOrder;
@@ -62,6 +64,9 @@ public final class GitMirror {
   private final NoteSource source;
   private final MirrorBranch branch;
   private final LongSupplier wallMillis;
+
+  /** The remote has the notes of this view; null if it can lack any. */
+  private MetadataView pushed;
 
   /** The texts that this server has read, by note id. */
   private final Map<String, Map.Entry<SegmentPointer, ObjectId>> texts = new HashMap<>();
@@ -258,18 +263,24 @@ public final class GitMirror {
       // Before the notes are read: a paused server must not put old texts on a newer commit.
       if (branch.fetch()) {
         lists.clear();
+        pushed = null;
       }
+      MetadataView before = pushed;
+      // A round that fails can have pushed a part of its changes.
+      pushed = null;
       MetadataView view = source.latest();
-      Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
-      texts.keySet().retainAll(paths.keySet());
-      lists.keySet().retainAll(paths.keySet());
+      Set<String> moved = view.changedSince(before, Keys.PATH_PREFIX);
+      Map<String, ObjectId> newest = new HashMap<>();
+      if (before == null || !moved.isEmpty()) {
+        newest.put(NoteFiles.PATHS, followPaths(view));
+      }
       Map<String, String> files = new TreeMap<>();
-      paths.forEach(
-          (noteId, path) -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
-      branch.commit(moves(files), "Move and remove notes");
+      for (String noteId : Sets.union(moved, view.changedSince(before, Keys.CONTENT_PREFIX))) {
+        view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
+            .ifPresent(path -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
+      }
 
       String failure = "";
-      Map<String, ObjectId> newest = new HashMap<>();
       for (String noteId : files.keySet()) {
         try {
           read(noteId).ifPresent(text -> newest.put(files.get(noteId), text));
@@ -287,18 +298,30 @@ public final class GitMirror {
             each.name,
             author.map(entry -> entry.getValue().getLock().getOwner()));
       }
-      paths.keySet().removeIf(noteId -> !files.get(noteId).contains("~"));
-      newest.put(NoteFiles.PATHS, branch.store(NoteFiles.json(new TreeMap<>(paths))));
       branch.commit(newest, "Update notes");
       branch.push();
 
       lists.putAll(readLists);
       if (failure.isEmpty()) {
+        pushed = view;
         view.versions(AUTHORS).keySet().stream()
             .limit(AUTHORS_REMOVED_TOGETHER)
             .forEach(revisionId -> pushedAuthors.add(EntryCommands.remove(AUTHORS + revisionId)));
       }
       return failure;
+    }
+
+    /** Moves and removes files. Returns the file with the paths of those with substitute names. */
+    private ObjectId followPaths(MetadataView view) throws IOException {
+      Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
+      texts.keySet().retainAll(paths.keySet());
+      lists.keySet().retainAll(paths.keySet());
+      Map<String, String> files = new HashMap<>();
+      paths.forEach(
+          (noteId, path) -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
+      branch.commit(moves(files), "Move and remove notes");
+      paths.keySet().removeIf(noteId -> !files.get(noteId).contains("~"));
+      return branch.store(NoteFiles.json(new TreeMap<>(paths)));
     }
 
     /** A commit without other changes lets Git follow the files. */

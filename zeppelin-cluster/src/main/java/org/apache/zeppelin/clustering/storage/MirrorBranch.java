@@ -80,6 +80,9 @@ final class MirrorBranch {
 
   private DirCache index;
 
+  /** False if the index has changes of a commit that has failed. */
+  private boolean intact;
+
   /**
    * @param directory for a clone, which the first round replaces
    * @param freeMinBytes free disk space that is reserved for other data
@@ -116,6 +119,9 @@ final class MirrorBranch {
     if (changed) {
       readHistory(remote);
     }
+    if (!changed && tip != null && tip.equals(head) && intact) {
+      return false;
+    }
     head = tip;
     unpushed.clear();
     try (RevWalk walk = new RevWalk(repository)) {
@@ -124,6 +130,7 @@ final class MirrorBranch {
               ? DirCache.newInCore()
               : DirCache.read(walk.getObjectReader(), walk.parseTree(tip));
     }
+    intact = true;
     return changed;
   }
 
@@ -209,7 +216,11 @@ final class MirrorBranch {
    */
   void commit(Map<String, ObjectId> files, String message) throws IOException {
     Map<String, ObjectId> changes = new HashMap<>(files);
-    changes.entrySet().removeAll(files().entrySet());
+    changes.entrySet().removeIf(
+        file -> {
+          DirCacheEntry present = index.getEntry(file.getKey());
+          return present != null && present.getObjectId().equals(file.getValue());
+        });
     if (!changes.isEmpty()) {
       commit(changes, message + "\n", new PersonIdent(NOBODY, ""));
     }
@@ -234,6 +245,7 @@ final class MirrorBranch {
 
   private void commit(Map<String, ObjectId> changes, String message, PersonIdent author)
       throws IOException {
+    intact = false;
     DirCacheEditor editor = index.editor();
     changes.forEach((file, content) -> editor.add(edit(file, content)));
     editor.finish();
@@ -247,6 +259,7 @@ final class MirrorBranch {
       head = objects.insert(commit);
       objects.flush();
     }
+    intact = true;
   }
 
   private static DirCacheEditor.PathEdit edit(String file, ObjectId content) {

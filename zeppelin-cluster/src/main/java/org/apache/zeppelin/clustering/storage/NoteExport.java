@@ -4,10 +4,12 @@ package org.apache.zeppelin.clustering.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -53,6 +55,12 @@ final class NoteExport implements AutoCloseable {
   /** True if this server has applied everything that was committed before its start. */
   private boolean caughtUp;
 
+  /** The view of the last run; null before the first. */
+  private MetadataView seen;
+
+  /** The notes whose files can be out of date. */
+  private final Set<String> due = new LinkedHashSet<>();
+
   /** Changes that are not copied yet, by note. */
   private final Map<String, Change> changes = new HashMap<>();
 
@@ -69,11 +77,6 @@ final class NoteExport implements AutoCloseable {
 
     /** Returns the text in UTF-8. */
     byte[] read(String noteId, ContentEntry pointer) throws IOException;
-  }
-
-  @FunctionalInterface
-  private interface Step {
-    void run() throws IOException;
   }
 
   /** A note that has changed since its file was written. */
@@ -152,21 +155,25 @@ final class NoteExport implements AutoCloseable {
     List<String> problems = new ArrayList<>();
     try {
       files.open(view.get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId());
-      Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
-      changes.keySet().retainAll(paths.keySet());
-      files.writePaths(paths);
-      for (String noteId : files.notes()) {
-        if (!paths.containsKey(noteId)) {
-          attempt(problems, noteId, () -> files.remove(noteId, wallMillis.getAsLong()));
-        }
+      Set<String> moved = view.changedSince(seen, Keys.PATH_PREFIX);
+      if (files.needsPaths(moved, noteId -> path(view, noteId), all || seen == null)) {
+        files.writePaths(NotePaths.paths(view.list(Keys.PATH_PREFIX)));
       }
+      due.addAll(seen == null ? files.notes() : view.changedSince(seen, Keys.CONTENT_PREFIX));
+      due.addAll(moved);
+      seen = view;
       if (expiredNanos.isEmpty() || startNanos - expiredNanos.getAsLong() >= EXPIRY_NANOS) {
         files.expire(wallMillis.getAsLong() - REMOVED_MILLIS);
         expiredNanos = OptionalLong.of(startNanos);
       }
-      for (Map.Entry<String, String> note : paths.entrySet()) {
+      for (String noteId : List.copyOf(due)) {
         if (nanoTicker.getAsLong() - startNanos < maxNanos) {
-          attempt(problems, note.getKey(), () -> follow(view, note.getKey(), note.getValue(), all));
+          try {
+            follow(view, noteId, all);
+          } catch (IOException | RuntimeException e) {
+            // A failure must not keep other notes from being copied.
+            problems.add("note " + noteId + ": " + e.getMessage());
+          }
         }
       }
     } catch (IOException | RuntimeException e) {
@@ -175,13 +182,8 @@ final class NoteExport implements AutoCloseable {
     return problems;
   }
 
-  /** A failure must not keep other notes from being copied. */
-  private static void attempt(List<String> problems, String noteId, Step step) {
-    try {
-      step.run();
-    } catch (IOException | RuntimeException e) {
-      problems.add("note " + noteId + ": " + e.getMessage());
-    }
+  private static Optional<String> path(MetadataView view, String noteId) {
+    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
   }
 
   private void report(List<String> problems) {
@@ -197,26 +199,23 @@ final class NoteExport implements AutoCloseable {
     lasting = failedRuns >= LASTING_RUNS ? problem : "";
   }
 
-  private void follow(MetadataView view, String noteId, String path, boolean all)
-      throws IOException {
-    files.move(noteId, path);
-    String key = Keys.content(noteId);
-    // Most notes have not changed, so their pointers are not copied.
-    Optional<Long> modifiedMillis = view.read(key, Entry::getModifiedMillis);
-    if (modifiedMillis.isEmpty()) {
-      return;
+  private void follow(MetadataView view, String noteId, boolean all) throws IOException {
+    Optional<String> path = path(view, noteId);
+    Optional<Entry> content = view.get(Keys.content(noteId));
+    if (path.isEmpty()) {
+      files.remove(noteId, wallMillis.getAsLong());
+    } else {
+      files.move(noteId, path.get());
+      if (content.isPresent() && !files.has(noteId, content.get().getModifiedMillis())) {
+        if (!isDue(noteId, content.get().getVersion()) && !all) {
+          return;
+        }
+        byte[] text = texts.read(noteId, content.get().getValue().getContent());
+        files.write(noteId, path.get(), NoteFiles.ascii(text), content.get().getModifiedMillis());
+      }
     }
-    long committedMillis = modifiedMillis.get();
-    if (files.has(noteId, committedMillis)) {
-      changes.remove(noteId);
-      return;
-    }
-    Entry content = view.get(key).orElseThrow();
-    if (isDue(noteId, content.getVersion()) || all) {
-      byte[] text = texts.read(noteId, content.getValue().getContent());
-      files.write(noteId, path, NoteFiles.ascii(text), committedMillis);
-      changes.remove(noteId);
-    }
+    changes.remove(noteId);
+    due.remove(noteId);
   }
 
   private boolean isDue(String noteId, long version) {

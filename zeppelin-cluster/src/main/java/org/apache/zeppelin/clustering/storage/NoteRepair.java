@@ -4,9 +4,12 @@ package org.apache.zeppelin.clustering.storage;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.content.NoteSegments;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
@@ -53,16 +56,31 @@ final class NoteRepair {
     this.incomplete = incomplete;
   }
 
-  /** Returns false if the segment with the last text is missing. It names the other segments. */
+  /** Returns false if a segment that the pointer names is missing. These name all others. */
   static boolean hasNewest(SegmentStore store, MetadataView view, String noteId) {
     try {
-      return view.get(Keys.content(noteId))
-          .map(entry -> Pointers.target(entry.getValue().getContent().getNote()))
-          .filter(segment -> !store.has(noteId, segment))
-          .isEmpty();
+      return view.get(Keys.content(noteId)).stream()
+          .map(entry -> entry.getValue().getContent())
+          .flatMap(pointer -> Stream.of(pointer.getNote(), pointer.getRevisions()))
+          .allMatch(segment -> segment == null || store.has(noteId, Pointers.target(segment)));
     } catch (IllegalArgumentException e) {
       // An invalid pointer: settle() fails for this note only.
       return false;
+    }
+  }
+
+  /** Reads most of the missing segments of many notes with a few calls, before {@link #settle}. */
+  void prefetch(SegmentStore store, MetadataView view, List<String> noteIds) {
+    try {
+      boolean fetched = true;
+      for (int i = 0; i < ROUNDS && fetched; i++) {
+        fetched =
+            transfer.fetchMany(
+                noteIds.stream()
+                    .collect(Collectors.toMap(id -> id, id -> segments(store, view, id).missing())));
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("Notes not fetched together, an id or pointer is invalid", e);
     }
   }
 

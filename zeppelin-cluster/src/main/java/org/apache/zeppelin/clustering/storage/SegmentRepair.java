@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +13,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
@@ -33,19 +35,24 @@ final class SegmentRepair {
 
   private static final int MANY_NOTES = 50;
   private static final int THREADS = 8;
-  private static final long UNKNOWN = -1;
+  private static final int NOTES_PER_CALL = 200;
+
+  /** A start reads about so many notes, and those that have changed while the server was down. */
+  private static final int CHECKS_UNTIL_MARK = 1_000;
 
   private final NoteDisk disk;
   private final NoteRepair repair;
 
-  /**
-   * By note, the version of the pointer for which exactly the needed segments are on disk. Version
-   * 0 means that there is no pointer.
-   */
-  private final Map<String, Long> settled = new ConcurrentHashMap<>();
+  /** The notes that the next run checks, or that the present one has not begun yet. */
+  private final Set<String> due = ConcurrentHashMap.newKeySet();
 
-  /** True if notes must be checked although the metadata have not changed. */
-  private volatile boolean unsettled = true;
+  /** The view of the last run; null before the first. */
+  private volatile MetadataView seen;
+
+  /** As {@link SegmentStore#checked}. */
+  private long mark;
+
+  private long checksSinceMark;
 
   /** True if all notes were compared with the disk since the start. */
   private volatile boolean scanned;
@@ -84,42 +91,40 @@ final class SegmentRepair {
    * which can be garbage already, or when a segment is damaged.
    */
   void recheck(String noteId) {
-    settled.put(noteId, UNKNOWN);
-    unsettled = true;
+    due.add(noteId);
   }
 
   /** True if all segments of the note's pointer in this view were found on the disk. */
   boolean wasComplete(MetadataView view, String noteId) {
-    long version = EntryCommands.version(view.get(Keys.content(noteId)));
-    return settled.getOrDefault(noteId, UNKNOWN) == version && !incomplete.contains(noteId);
+    return scanned
+        && seen.version(Keys.content(noteId)) == view.version(Keys.content(noteId))
+        && !due.contains(noteId)
+        && !incomplete.contains(noteId);
   }
 
   /** Checks the notes that have changed since the last call. */
   void run(MetadataView view) throws IOException {
-    if (!unsettled && view.index() == complete) {
-      return;
-    }
-    unsettled = false;
     SegmentStore store = disk.store();
-    Map<String, Long> pointers = view.versions(Keys.CONTENT_PREFIX);
-    Set<String> notes = new HashSet<>(pointers.keySet());
-    notes.addAll(settled.keySet());
-    if (!scanned) {
-      notes.addAll(store.notes());
+    if (seen == null) {
+      findUnchecked(store, view);
+    } else {
+      due.addAll(view.changedSince(seen, Keys.CONTENT_PREFIX));
     }
-    notes.removeIf(
-        noteId -> pointers.getOrDefault(noteId, 0L).equals(settled.getOrDefault(noteId, UNKNOWN)));
+    seen = view;
+    List<String> notes = List.copyOf(due);
     notes.stream()
         .filter(noteId -> !NoteRepair.hasNewest(store, view, noteId))
         .forEach(this::markIncomplete);
     AtomicReference<String> problem = new AtomicReference<>("");
     Map<String, Long> lost = new ConcurrentHashMap<>();
     forAll(
+        store,
+        view,
         notes,
         noteId -> {
-          long version = pointers.getOrDefault(noteId, 0L);
+          long version = view.version(Keys.content(noteId));
           try {
-            if (check(store, view, noteId, version) == Outcome.LOST) {
+            if (check(store, view, noteId) == Outcome.LOST) {
               lost.put(noteId, version);
             }
           } catch (IOException | RuntimeException e) {
@@ -133,25 +138,65 @@ final class SegmentRepair {
     }
     report(incomplete.size(), problem.get());
     lostNotes.found(lost);
+    checksSinceMark += notes.size();
+    updateMark(store, lost.isEmpty() ? complete : 0);
   }
 
   /**
-   * Many notes are checked by several threads, because each missing segment waits for another
-   * server and for two fsyncs.
+   * After a start, reads no note that was complete before: {@link SegmentScrub} finds damage in
+   * those. Only the times of their directories and the lengths of their newest files are checked.
+   */
+  private void findUnchecked(SegmentStore store, MetadataView view) throws IOException {
+    mark = store.checked();
+    Predicate<String> changed = store.changedSinceChecked();
+    Map<String, Long> pointers = view.versions(Keys.CONTENT_PREFIX);
+    store.notes().stream().filter(noteId -> !pointers.containsKey(noteId)).forEach(due::add);
+    pointers.forEach(
+        (noteId, version) -> {
+          if (version > mark || changed.test(noteId) || !NoteRepair.hasNewest(store, view, noteId)) {
+            due.add(noteId);
+          }
+        });
+  }
+
+  private void updateMark(SegmentStore store, long index) {
+    if (index < mark || (index > mark && checksSinceMark >= CHECKS_UNTIL_MARK)) {
+      try {
+        store.setChecked(index);
+        // A mark that was withdrawn returns as soon as the disk is complete.
+        checksSinceMark = index < mark ? CHECKS_UNTIL_MARK : 0;
+        mark = index;
+      } catch (IOException e) {
+        LOG.debug("Index of the checked notes not stored", e);
+      }
+    }
+  }
+
+  /**
+   * Many notes are checked in batches and by several threads, because missing segments wait for
+   * another server and for the disk.
    *
    * @throws InterruptedIOException if the calling thread is interrupted, which ends all checks
    */
-  private static void forAll(Set<String> notes, Consumer<String> check)
+  private void forAll(
+      SegmentStore store, MetadataView view, List<String> notes, Consumer<String> check)
       throws InterruptedIOException {
     if (notes.size() < MANY_NOTES) {
       notes.forEach(check);
       return;
     }
+    Consumer<List<String>> checkBatch =
+        batch -> {
+          repair.prefetch(
+              store, view, batch.stream().filter(incomplete::contains).collect(Collectors.toList()));
+          batch.stream().takeWhile(id -> !Thread.currentThread().isInterrupted()).forEach(check);
+        };
     ExecutorService threads = DaemonThreads.pool("cluster-note-repair", THREADS);
     try {
       CompletableFuture.allOf(
-              notes.stream()
-                  .map(noteId -> CompletableFuture.runAsync(() -> check.accept(noteId), threads))
+              store.groups(notes).stream()
+                  .flatMap(group -> Lists.partition(group, NOTES_PER_CALL).stream())
+                  .map(batch -> CompletableFuture.runAsync(() -> checkBatch.accept(batch), threads))
                   .toArray(CompletableFuture<?>[]::new))
           .get();
     } catch (InterruptedException e) {
@@ -163,16 +208,13 @@ final class SegmentRepair {
     }
   }
 
-  private Outcome check(SegmentStore store, MetadataView view, String noteId, long version)
-      throws IOException {
+  private Outcome check(SegmentStore store, MetadataView view, String noteId) throws IOException {
     // Before the work, so that a segment that arrives meanwhile is checked the next time.
-    settled.put(noteId, version);
+    due.remove(noteId);
     Outcome outcome = repair.settle(store, view, noteId);
     incomplete.remove(noteId);
     if (outcome != Outcome.SETTLED) {
       recheck(noteId);
-    } else if (version == 0) {
-      settled.remove(noteId, version);
     }
     return outcome;
   }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -91,7 +92,7 @@ final class SegmentScrub implements Runnable {
   }
 
   /** Selects the segments of the next note that are due. */
-  private void next(SegmentStore store) {
+  private void next(SegmentStore store) throws IOException {
     MetadataView view = metadata.get();
     if (notes.isEmpty()) {
       notes.addAll(view.versions(Keys.CONTENT_PREFIX).keySet());
@@ -103,7 +104,12 @@ final class SegmentScrub implements Runnable {
       noteId = notes.poll();
     }
     if (noteId != null) {
-      NoteRepair.segments(store, view, noteId).needed().stream()
+      Collection<SegmentRef> needed = NoteRepair.segments(store, view, noteId).needed();
+      if (store.segments(noteId).size() > needed.size()) {
+        // Garbage from before the start of this server.
+        repair.recheck(noteId);
+      }
+      needed.stream()
           .filter(segment -> isDue(store.verifiedMillis(noteId, segment)))
           .forEach(due::add);
     }

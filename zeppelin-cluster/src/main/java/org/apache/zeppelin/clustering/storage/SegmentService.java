@@ -113,6 +113,11 @@ final class SegmentService implements SegmentCalls {
   }
 
   @Override
+  public List<ByteBuffer> readSegments(List<SegmentCall> segments) throws TException {
+    return limited(reads, () -> transfer.files(segments));
+  }
+
+  @Override
   public long segmentsComplete() {
     return repair.complete();
   }

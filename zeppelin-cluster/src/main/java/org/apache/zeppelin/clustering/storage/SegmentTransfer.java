@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,57 @@ final class SegmentTransfer {
     } catch (SegmentMissingException e) {
       return ByteBuffer.allocate(0);
     }
+  }
+
+  /** Reads whole segments for another server. Those that are missing or do not fit are empty. */
+  List<ByteBuffer> files(List<SegmentCall> segments) throws IOException {
+    List<ByteBuffer> files = new ArrayList<>();
+    long room = PART_BYTES;
+    for (SegmentCall each : segments) {
+      SegmentRef segment = Pointers.target(each.getSegment());
+      ByteBuffer file =
+          segment.length() > room ? ByteBuffer.allocate(0) : part(each.getNoteId(), segment, 0);
+      room -= file.remaining();
+      files.add(file);
+    }
+    return files;
+  }
+
+  /**
+   * Stores many segments with one call. Leaves out large ones, and all after a failure: {@link
+   * #fetchOne} then tries each server, and reports the reasons.
+   *
+   * @param missing by note id
+   * @return false if no segment was stored
+   */
+  boolean fetchMany(Map<String, Set<SegmentRef>> missing) {
+    List<SegmentCall> wanted = new ArrayList<>();
+    missing.forEach(
+        (noteId, all) -> all.forEach(s -> wanted.add(new SegmentCall(noteId, Pointers.to(s), self))));
+    for (String source : wanted.isEmpty() ? List.<String>of() : peers.others(self)) {
+      try {
+        List<ByteBuffer> answer =
+            peers.callIdempotent(source, callMillis, client -> client.readSegments(wanted));
+        Map<String, Map<SegmentRef, byte[]>> files = new HashMap<>();
+        for (int i = 0; i < answer.size(); i++) {
+          byte[] file = new byte[answer.get(i).remaining()];
+          answer.get(i).get(file);
+          if (file.length > 0) {
+            files
+                .computeIfAbsent(wanted.get(i).getNoteId(), noteId -> new HashMap<>())
+                .put(Pointers.target(wanted.get(i).getSegment()), file);
+          }
+        }
+        if (!files.isEmpty()) {
+          disk.store().writeAll(files);
+          LOG.warn("TEMP together"); // TEMP1
+          return true;
+        }
+      } catch (IOException | TException e) {
+        LOG.debug("Segments not fetched together server={}", source, e);
+      }
+    }
+    return false;
   }
 
   /** The timeout of a call that stores the segment. */

@@ -2,29 +2,39 @@
 package org.apache.zeppelin.clustering.web;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** The part of {@link Health} about what the cluster did not take over. Pure functions. */
+/** The part of {@link Health} about what the cluster did not take over. Thread-safe. */
 final class InstallHealth {
 
-  private InstallHealth() {}
+  private final Set<String> lockedNotes = new HashSet<>();
+
+  /** The view of the last call; null before the first. */
+  private MetadataView seen;
 
   /**
    * Only the steps name files and users, because only administrators see the steps.
    *
    * @param names names of the members in sentences, by id
    */
-  static List<Statement> of(MetadataView view, Map<String, String> names) {
+  synchronized List<Statement> of(MetadataView view, Map<String, String> names) {
     List<Statement> statements = new ArrayList<>();
-    long locked = FormerPermissions.lockedNotes(view);
+    Set<String> changed = view.changedSince(seen, Keys.PERMISSION_PREFIX);
+    changed.forEach(lockedNotes::remove);
+    changed.stream().filter(id -> FormerPermissions.isLocked(view, id)).forEach(lockedNotes::add);
+    seen = view;
+    long locked = lockedNotes.size();
     if (locked > 0) {
       statements.add(
           Statement.of(

@@ -82,6 +82,14 @@ public final class NoteRequests {
     return OWNERS_THIRD.contains(parts[2]) ? Right.OWN : Right.WRITE;
   }
 
+  /** Returns whether a call about a note leaves the note in memory and in the storage as it is. */
+  public static boolean onlyReads(String method, String path) {
+    String[] parts = parts(path);
+    return parts[0].equals(NOTEBOOK)
+        && (READING.contains(method) || byNotePath(parts))
+        && parameter(path, "reload").isEmpty();
+  }
+
   /** Returns whether the call creates or imports a note. */
   public static boolean addsNote(String method, String path) {
     String call = method + " " + String.join("/", parts(path));

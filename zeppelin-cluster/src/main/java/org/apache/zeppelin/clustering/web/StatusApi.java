@@ -40,6 +40,7 @@ public final class StatusApi {
   private static final String EVENTS = "events";
   private static final int NEWEST = 50;
 
+  private final InstallHealth install = new InstallHealth();
   private final Metadata metadata;
   private final Servers servers;
   private final ClusterApi.Readers readers;
@@ -171,7 +172,7 @@ public final class StatusApi {
             Health.of(
                 HealthSource.of(
                     status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now),
-                InstallHealth.of(status.metadata(), members)));
+                install.of(status.metadata(), members)));
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =
           raft.foreign().stream()

@@ -283,7 +283,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             gateways.rights(),
             subscriptions);
     this.search =
-        new SearchPages(services, zeppelin, known, openNotes.owners(), gateways.searchIndex()::get);
+        new SearchPages(services, zeppelin, known, openNotes, gateways.searchIndex()::get);
     this.imports =
         gateways
             .own()

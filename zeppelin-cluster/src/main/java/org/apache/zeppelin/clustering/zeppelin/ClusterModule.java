@@ -210,6 +210,13 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
+  public boolean readsSchedule(String noteId) {
+    // A user changes a schedule on the owner of the note.
+    return services.storage().isPresent()
+        && joined.present().filter(member -> member.openNotes().owners().keeps(noteId)).isEmpty();
+  }
+
+  @Override
   public void scheduleRefreshed(String noteId) throws IOException {
     // Before the join, Zeppelin uses the schedules from the storage.
     Optional<ClusterMember> member = joined.present();

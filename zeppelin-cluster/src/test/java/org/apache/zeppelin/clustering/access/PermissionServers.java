@@ -56,6 +56,15 @@ public abstract class PermissionServers {
     @Override
     public void reload(String noteId, long index) {}
 
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
+
     @Override
     public void place(String noteId) {}
 
@@ -109,7 +118,7 @@ public abstract class PermissionServers {
                 throw new IllegalStateException("no REST here");
               },
               (key, commands) -> node.metadata.commit(commands),
-              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000),
+              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
               "test",
               System::nanoTime);
       open.add(notes);

@@ -103,7 +103,7 @@ public class BrowserOutboxTest {
         peers,
         () -> true,
         this::execute,
-        new NoteSettings(1_000, 1_000, 1_000, 1_000, 1, 1_000),
+        new NoteSettings(1_000, 1_000, 1_000, 1_000, 1, 1_000, Long.MAX_VALUE),
         sentence -> "error: " + sentence);
   }
 

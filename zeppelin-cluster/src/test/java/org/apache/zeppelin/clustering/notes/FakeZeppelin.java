@@ -86,7 +86,7 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
             this,
             this::rest,
             (key, commands) -> node.metadata.commit(commands),
-            new NoteSettings(30_000, 2_000, 4_000, 1_000, 64, 300_000),
+            new NoteSettings(30_000, 2_000, 4_000, 1_000, 64, 300_000, Long.MAX_VALUE),
             release,
             System::nanoTime);
     node.serve(calls(notes.rpc()));
@@ -173,6 +173,15 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
     keptWhileRead = notes.owners().keeps(noteId);
     memory.put(noteId, new ArrayList<>(storage.get(noteId)));
   }
+
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
 
   @Override
   public void place(String noteId) {}

@@ -9,7 +9,7 @@ import org.junit.Test;
 
 public class IdleNotesTest {
 
-  private final IdleNotes idle = new IdleNotes(100);
+  private final IdleNotes idle = new IdleNotes(100, 1_000);
 
   private List<String> at(long millis, Set<String> owned, Set<String> quiet) {
     return idle.toRelease(owned, quiet::contains, millis);
@@ -39,5 +39,18 @@ public class IdleNotesTest {
     at(0, note, note);
     at(50, Set.of(), note);
     assertEquals(List.of(), at(100, note, note));
+  }
+
+  @Test
+  public void beyondTheLimitTheLeastRecentlyUsedNotesGoButNotTheNewest() {
+    idle.unused("a", 400);
+    idle.unused("b", 400);
+    idle.unused("a", 500);
+    idle.measured("b", 450);
+    assertEquals(List.of(), idle.takeSurplus());
+    idle.unused("c", 100);
+    assertEquals(List.of("b"), idle.takeSurplus());
+    idle.unused("large", 5_000);
+    assertEquals(List.of("a", "c"), idle.takeSurplus());
   }
 }

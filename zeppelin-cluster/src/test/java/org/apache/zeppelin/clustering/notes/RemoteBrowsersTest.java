@@ -36,7 +36,7 @@ public class RemoteBrowsersTest {
           Mockito.mock(Peers.class),
           factory,
           threads,
-          new NoteSettings(1_000, 60_000, 1_000, 1_000, 1, 1_000));
+          new NoteSettings(1_000, 60_000, 1_000, 1_000, 1, 1_000, Long.MAX_VALUE));
 
   @Before
   public void openSession() {

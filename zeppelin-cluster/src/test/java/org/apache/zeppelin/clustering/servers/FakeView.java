@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,6 +64,16 @@ final class FakeView implements MetadataView {
     Map<String, Long> versions = new TreeMap<>();
     list(prefix).forEach(e -> versions.put(e.getKey().substring(prefix.length()), e.getVersion()));
     return versions;
+  }
+
+  @Override
+  public Set<String> changedSince(MetadataView earlier, String prefix) {
+    Map<String, Long> now = versions(prefix);
+    Map<String, Long> then = earlier == null ? Map.of() : earlier.versions(prefix);
+    Set<String> changed = new HashSet<>(now.keySet());
+    changed.addAll(then.keySet());
+    changed.removeIf(name -> Objects.equals(now.get(name), then.get(name)));
+    return changed;
   }
 
   @Override

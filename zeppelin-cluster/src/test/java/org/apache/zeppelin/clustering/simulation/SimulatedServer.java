@@ -107,7 +107,7 @@ final class SimulatedServer {
             new NoBrowsers(),
             zeppelin::handle,
             retries::submit,
-            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS),
+            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS, Long.MAX_VALUE),
             RELEASE,
             System::nanoTime);
     runs =

@@ -197,6 +197,15 @@ final class SimulatedZeppelin implements LocalNotes {
     }
   }
 
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
+
   @Override
   public void place(String noteId) {}
 

@@ -3,10 +3,15 @@ package org.apache.zeppelin.clustering.storage;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,11 +21,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.mockito.Mockito;
 
 public class NoteExportTest {
 
@@ -103,6 +110,37 @@ public class NoteExportTest {
     finish();
     assertEquals(3, notes.reads);
     assertEquals(Map.of("/one", "one", "/two", "changed"), plain());
+  }
+
+  @Test
+  public void aChangeAmongThousandsOfNotesTouchesOneFile() throws IOException {
+    for (int i = 0; i < 3_000; i++) {
+      notes.save("n" + i, "/note" + i, "text");
+    }
+    DurableFiles unflushed =
+        new DurableFiles() {
+          @Override
+          public void flush(FileChannel file) {}
+        };
+    ExportDirectory real = new ExportDirectory(directory, 0, FileNames.PORTABLE, unflushed);
+    NoteExport first = new NoteExport(notes.metadata, real, notes::read, nanos::get, () -> 0);
+    first.run();
+    first.close();
+    ExportDirectory files = Mockito.spy(real);
+    copies = new NoteExport(notes.metadata, files, notes::read, nanos::get, () -> 0);
+    copies.run();
+    Mockito.clearInvocations(files);
+
+    notes.save("n1", "/moved", "changed");
+    pass(60);
+    pass(60);
+    assertEquals("changed", Files.readString(directory.resolve("moved_n1.zpln")));
+    verify(files, times(2)).move(anyString(), anyString());
+    verify(files, never()).writePaths(any());
+
+    notes.move("n2", "/C++");
+    copies.run();
+    assertEquals("needed at once", "/C++", NoteFiles.paths(directory).get("n2"));
   }
 
   /** Otherwise a server that starts alone would delete the files of newer notes. */

@@ -4,28 +4,38 @@ package org.apache.zeppelin.clustering.storage;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.mockito.AdditionalAnswers;
+import org.mockito.Mockito;
 
 /** Server a has an empty disk. The notes were saved on the replicas a, b and c. */
 public class SegmentRepairTest {
@@ -34,12 +44,14 @@ public class SegmentRepairTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
+  private File directory;
   private SegmentServers servers;
   private SegmentRepair repair;
 
   @Before
   public void start() throws IOException {
-    servers = new SegmentServers(folder.newFolder());
+    directory = folder.newFolder();
+    servers = new SegmentServers(directory);
     repair = new SegmentRepair(servers.disk(), servers.transfer());
     servers.commit(
         EntryCommands.set(
@@ -76,15 +88,82 @@ public class SegmentRepairTest {
 
   /** Commits pointers of many notes, which only server b has. */
   private void manyNotes() throws Exception {
+    manyNotes(MANY_NOTES);
+  }
+
+  private void manyNotes(int count) throws Exception {
     servers.joins("b");
-    for (int i = 0; i < MANY_NOTES; i++) {
-      NewSegment note =
-          NewSegment.of("n" + i, new SegmentId(1, 1), StoredText.NONE, new byte[i + 1])
-              .orElseThrow();
-      ContentEntry pointer = new ContentEntry(Pointers.to(note.ref()));
-      servers.commit(EntryCommands.set(Keys.content("n" + i), 0, EntryValue.content(pointer)));
-      servers.has("b", note.ref(), note.content());
+    for (int i = 0; i < count; i++) {
+      save("n" + i, 1);
     }
+  }
+
+  private NewSegment save(String noteId, int number) {
+    NewSegment note =
+        NewSegment.of(noteId, new SegmentId(1, number), StoredText.NONE, new byte[number])
+            .orElseThrow();
+    EntryValue pointer = EntryValue.content(new ContentEntry(Pointers.to(note.ref())));
+    servers.commit(Command.put(new PutCommand(Keys.content(noteId), pointer)));
+    servers.has("b", note.ref(), note.content());
+    return note;
+  }
+
+  /** Runs the repair, and returns the notes whose files it has opened. */
+  private Set<String> readByRun() throws IOException {
+    SegmentStore store = servers.store();
+    SegmentStore watched = mock(SegmentStore.class, AdditionalAnswers.delegatesTo(store));
+    when(servers.disk().store()).thenReturn(watched);
+    repair.run(servers.metadata());
+    when(servers.disk().store()).thenReturn(store);
+    assertEquals(servers.metadata().index(), repair.complete());
+    return Mockito.mockingDetails(watched).getInvocations().stream()
+        .filter(call -> call.getMethod().getName().equals("older"))
+        .map(call -> call.<String>getArgument(0))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  public void manyNotesComeWithFewCallsAndOnlyChangedOnesAreReadAgain() throws Exception {
+    manyNotes(1_200);
+    AtomicInteger calls = new AtomicInteger();
+    servers.beforeRead(calls::incrementAndGet);
+    repair.run(servers.metadata());
+    assertEquals(1_200, servers.store().notes().size());
+    assertTrue(calls + " calls", calls.get() <= 64);
+
+    NewSegment second = save("n1", 2);
+    assertEquals(Set.of("n1"), readByRun());
+    assertEquals(List.of(second.ref().id()), servers.store().segments("n1"));
+    assertEquals(Set.of(), readByRun());
+
+    servers.store().delete("n2", new SegmentId(1, 1));
+    servers.commit(EntryCommands.remove(Keys.content("n3")));
+    // As if an older segment had been deleted.
+    assertTrue(new File(directory, "n4").setLastModified(System.currentTimeMillis() + 60_000));
+    repair = new SegmentRepair(servers.disk(), servers.transfer());
+    assertEquals("after a restart", Set.of("n1", "n2", "n4"), readByRun());
+    assertEquals(List.of(), servers.store().segments("n3"));
+  }
+
+  @Test
+  public void anEmptyDiskGetsItsNotesFromAnEarlierRelease() throws Exception {
+    manyNotes();
+    servers.areOlder();
+    repair.run(servers.metadata());
+    assertEquals(new NoteCopies(true, 0, 0, 0), repair.state());
+    assertEquals(MANY_NOTES, servers.store().notes().size());
+  }
+
+  @Test
+  public void aDamagedFileAmongManyComesFromAnotherServer() throws Exception {
+    manyNotes();
+    NewSegment note = save("n1", 2);
+    servers.has("b", note.ref(), new byte[note.content().length]);
+    servers.joins("c");
+    servers.has("c", note.ref(), note.content());
+    repair.run(servers.metadata());
+    assertEquals(new NoteCopies(true, 0, 0, 0), repair.state());
+    servers.store().check("n1", note.ref());
   }
 
   @Test(timeout = 60_000)

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -32,6 +33,7 @@ import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 
 /** The metadata and the disk of server a, and other servers that answer as a test says. */
@@ -46,6 +48,7 @@ final class SegmentServers {
   private final Peers peers = mock(Peers.class);
   private final NoteDisk disk = mock(NoteDisk.class);
   private final SegmentTransfer transfer = new SegmentTransfer(SELF, disk, peers, CALL_MILLIS);
+  private boolean sendsMany = true;
   private Callable<?> beforeRead = () -> null;
 
   SegmentServers(File directory) throws IOException {
@@ -88,7 +91,24 @@ final class SegmentServers {
               int offset = call.<Long>getArgument(2).intValue();
               return ByteBuffer.wrap(file, offset, file.length - offset);
             });
+    when(service.readSegments(any()))
+        .thenAnswer(
+            call -> {
+              beforeRead.call();
+              if (!sendsMany) {
+                throw new TApplicationException(TApplicationException.UNKNOWN_METHOD);
+              }
+              return call.<List<SegmentCall>>getArgument(0).stream()
+                  .map(each -> files.getOrDefault(server + each.getSegment(), new byte[0]))
+                  .map(ByteBuffer::wrap)
+                  .collect(Collectors.toList());
+            });
     joins(server, service);
+  }
+
+  /** Gives the other servers a release that sends one segment with each call. */
+  void areOlder() {
+    sendsMany = false;
   }
 
   /** Brings a server online that handles a request to store a segment as the test says. */

@@ -2,10 +2,12 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -173,6 +175,23 @@ public final class MetadataState implements MetadataView {
               return true;
             });
     return versions;
+  }
+
+  @Override
+  public Set<String> changedSince(MetadataView earlier, String prefix) {
+    if (earlier == null) {
+      return versions(prefix).keySet();
+    }
+    Set<String> changed = new HashSet<>();
+    entryTree()
+        .differences(
+            ((MetadataState) earlier).entryTree(),
+            key -> {
+              if (key.startsWith(prefix)) {
+                changed.add(key.substring(prefix.length()));
+              }
+            });
+    return changed;
   }
 
   @Override

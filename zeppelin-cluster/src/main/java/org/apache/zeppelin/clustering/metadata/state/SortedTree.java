@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.state;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /**
  * Immutable sorted map, as a balanced tree (AVL). A change copies the path from the root to one
@@ -86,6 +90,45 @@ final class SortedTree<K extends Comparable<K>, V> {
 
   void visit(BiPredicate<K, V> visitor) {
     visit(root, null, visitor);
+  }
+
+  /**
+   * Reports the keys that have different values in the two trees, or are in only one of them. Skips
+   * the subtrees that both share, so the work depends on the number of changes between them.
+   */
+  void differences(SortedTree<K, V> other, Consumer<K> changed) {
+    Deque<Node<K, V>> mine = new ArrayDeque<>();
+    Deque<Node<K, V>> others = new ArrayDeque<>();
+    push(mine, root);
+    push(others, other.root);
+    while (!mine.isEmpty() || !others.isEmpty()) {
+      Node<K, V> a = mine.peek();
+      Node<K, V> b = others.peek();
+      if (a != b && Math.max(height(a), height(b)) > 1) {
+        split(height(a) > height(b) ? mine : others);
+        continue;
+      }
+      int order = a == null ? 1 : b == null ? -1 : a.key.compareTo(b.key);
+      if (order != 0) {
+        changed.accept((order < 0 ? mine : others).pop().key);
+      } else if (!Objects.equals(mine.pop().value, others.pop().value)) {
+        changed.accept(a.key);
+      }
+    }
+  }
+
+  /** Replaces the first subtree by its left side, its own entry and its right side. */
+  private static <K, V> void split(Deque<Node<K, V>> subtrees) {
+    Node<K, V> first = subtrees.pop();
+    push(subtrees, first.right);
+    push(subtrees, node(first, null, null));
+    push(subtrees, first.left);
+  }
+
+  private static <K, V> void push(Deque<Node<K, V>> subtrees, Node<K, V> node) {
+    if (node != null) {
+      subtrees.push(node);
+    }
   }
 
   private static <K extends Comparable<K>, V> boolean visit(

@@ -61,6 +61,16 @@ public final class NoteRights {
   }
 
   /**
+   * Makes one linearizable read for all checks of the calling thread, until it runs the result.
+   *
+   * @throws IOException if this server cannot read the permissions
+   */
+  public Runnable readOnce() throws IOException {
+    access.listingBegins();
+    return access::listingEnds;
+  }
+
+  /**
    * Checks that the user may change folders with these notes.
    *
    * @param names the user's name and roles

@@ -57,8 +57,15 @@ public final class ZeppelinPermissions implements LocalPermissions {
                     .with(Kind.READERS, auth.getReaders())
                     .with(Kind.WRITERS, auth.getWriters())
                     .with(Kind.RUNNERS, auth.getRunners())));
-    before = copy;
+    before = shared(copy);
     service = made;
+  }
+
+  /** Many notes have equal permissions, which then use memory once. */
+  private static Map<String, Permission> shared(Map<String, Permission> permissions) {
+    Map<Permission, Permission> distinct = new HashMap<>();
+    permissions.replaceAll((noteId, each) -> distinct.computeIfAbsent(each, first -> first));
+    return permissions;
   }
 
   /** Zeppelin's own service, which answers from the committed permissions. */
@@ -92,7 +99,7 @@ public final class ZeppelinPermissions implements LocalPermissions {
       JsonObject notes = JsonParser.parseString(json).getAsJsonObject().getAsJsonObject("authInfo");
       Map<String, Permission> permissions = new HashMap<>();
       notes.keySet().forEach(id -> permissions.put(id, permission(notes.getAsJsonObject(id))));
-      return permissions;
+      return shared(permissions);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("File of permissions not read file={}", file, e);
       return Map.of();

@@ -153,7 +153,8 @@ public final class ClusterSettings {
             FORWARD_CALL_MILLIS,
             MAX_WAITING_TEXTS,
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
-            reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000));
+            reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000),
+            reader.number("zeppelin.cluster.note.idle.max.bytes", 64 << 20, 0));
     this.logins =
         new LoginSettings(
             reader.number("zeppelin.cluster.login.stale.max.ms", 1_000, 0),

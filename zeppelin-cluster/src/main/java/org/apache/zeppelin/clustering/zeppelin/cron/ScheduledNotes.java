@@ -2,17 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.cron.CronNoteClaims;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
@@ -20,6 +17,8 @@ import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -41,7 +40,10 @@ public final class ScheduledNotes implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledNotes.class);
 
-  private final Metadata metadata;
+  private static final long STORED_MILLIS = 250;
+
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-cron-stored");
+  private final Servers servers;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
   private final NoteOwners owners;
@@ -59,7 +61,7 @@ public final class ScheduledNotes implements AutoCloseable {
       OpenNotes open,
       QuartzJobs jobs,
       ZeppelinRuns runs) {
-    this.metadata = services.metadata();
+    this.servers = services.servers();
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
@@ -67,7 +69,7 @@ public final class ScheduledNotes implements AutoCloseable {
     this.zone = services.servers().scheduleZone();
     this.local =
         new ZeppelinCron(
-            zeppelin, services.settings().zeppelin(), notebook, notes, storage, jobs, zone, runs);
+            zeppelin, services, notebook, notes, storage, jobs, runs);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -103,31 +105,26 @@ public final class ScheduledNotes implements AutoCloseable {
   /** Starts to follow the log. Call before this server's session is opened. */
   public void start() {
     firings.start();
+    DaemonThreads.repeat(
+        timer,
+        () -> {
+          if (jobs.isStarted() && servers.session().isPresent()) {
+            local.stored().run();
+          }
+        },
+        0,
+        STORED_MILLIS,
+        TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Returns a task that schedules the notes on the disks of the servers which it has not read yet.
-   * Zeppelin reads schedules only at its start, before these notes are imported. For one thread.
-   */
+  /** Returns a task that has this server schedule the notes that were imported. It does not block. */
   public Runnable importedSchedules() {
-    Set<String> read = new HashSet<>();
-    return () -> {
-      if (jobs.isStarted()) {
-        for (Entry path : metadata.local().list(Keys.PATH_PREFIX)) {
-          String noteId = path.getKey().substring(Keys.PATH_PREFIX.length());
-          if (!read.contains(noteId)
-              && local.scheduleStored(noteId, path.getValue().getPath().getPath())) {
-            read.add(noteId);
-          }
-        }
-      }
-    };
+    return local::scheduleAll;
   }
 
   /** Schedules a note on all servers that was imported after they have read the schedules. */
   public void importedLater(String noteId) throws IOException {
-    String path = notes.getNotesInfo().get(noteId);
-    String cron = path == null || !jobs.isStarted() ? null : local.stored(noteId, path);
+    String cron = jobs.isStarted() ? local.read(noteId) : null;
     if (cron != null) {
       local.schedule(noteId, cron);
       firings.scheduleChanged(noteId, cron);
@@ -211,6 +208,7 @@ public final class ScheduledNotes implements AutoCloseable {
 
   @Override
   public void close() {
+    timer.shutdownNow();
     firings.close();
   }
 }

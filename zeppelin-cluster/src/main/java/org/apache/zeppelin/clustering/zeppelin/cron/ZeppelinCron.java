@@ -3,21 +3,26 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.cron.LocalCron;
+import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -30,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /** Gives the cluster access to the scheduled notes of this server's Zeppelin. */
 @TouchesZeppelin("run scheduled notes as Zeppelin does")
-final class ZeppelinCron implements LocalCron {
+final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinCron.class);
   private static final String TRASH = "/~Trash";
@@ -46,24 +51,27 @@ final class ZeppelinCron implements LocalCron {
   private final QuartzJobs jobs;
   private final ScheduleZone zone;
   private final ZeppelinRuns runs;
+  private final ClusterServices services;
+  private final StoredSchedules stored;
 
   ZeppelinCron(
       ZeppelinRelease zeppelin,
-      ZeppelinConfiguration configuration,
+      ClusterServices services,
       Notebook notebook,
       NoteManager notes,
       NotebookRepo storage,
       QuartzJobs jobs,
-      ScheduleZone zone,
       ZeppelinRuns runs) {
     this.zeppelin = zeppelin;
-    this.configuration = configuration;
+    this.services = services;
+    this.configuration = services.settings().zeppelin();
     this.notebook = notebook;
     this.notes = notes;
     this.storage = storage;
     this.jobs = jobs;
-    this.zone = zone;
+    this.zone = services.servers().scheduleZone();
     this.runs = runs;
+    this.stored = new StoredSchedules(services.metadata(), services.storage().isPresent(), this);
   }
 
   @Override
@@ -220,22 +228,35 @@ final class ZeppelinCron implements LocalCron {
 
   @Override
   public void scheduleAll() {
-    Map.copyOf(notes.getNotesInfo()).forEach(this::scheduleStored);
+    stored.missed();
   }
 
-  /** The cron expression that the note has in the storage; null when it has no schedule. */
-  String stored(String noteId, String path) throws IOException {
-    return cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
+  StoredSchedules stored() {
+    return stored;
   }
 
-  /** Sets the schedule that the note has in the storage. Returns false if it cannot be read. */
-  boolean scheduleStored(String noteId, String path) {
-    try {
-      schedule(noteId, stored(noteId, path));
-      return true;
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Schedule of a note cannot be read note={}", noteId, e);
-      return false;
+  @Override
+  public Set<String> scheduled() {
+    return jobs.expressions().keySet();
+  }
+
+  @Override
+  public String read(String noteId) throws IOException {
+    String path = notes.getNotesInfo().get(noteId);
+    if (services.storage().isPresent()) {
+      // Most notes need not be parsed.
+      if (services.metadata().local().get(Keys.content(noteId)).isEmpty()
+          || !new String(services.storage().get().read(noteId), StandardCharsets.ISO_8859_1)
+              .contains("\"cron\"")) {
+        return null;
+      }
+      path =
+          services
+              .metadata()
+              .local()
+              .read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
+              .orElseThrow(() -> new IOException("its import has not ended"));
     }
+    return path == null ? null : cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
   }
 }

@@ -166,6 +166,21 @@ public final class Recovery {
         });
   }
 
+  /** True if the next owner must continue or end a run in a note that was read for a recovery. */
+  static boolean isUnfinished(Note note) {
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      if (isUnfinished(note.getParagraph(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** True if the cluster or the note records a run of the whole note. */
+  boolean hasRun(Note note) {
+    return runs.isRunning(note.getId()) || note.isRunning() || note.isIsolatedMode();
+  }
+
   /** True while this server executes a run of the whole note, also between its paragraphs. */
   boolean drives(String noteId) {
     return runs.drives(noteId);

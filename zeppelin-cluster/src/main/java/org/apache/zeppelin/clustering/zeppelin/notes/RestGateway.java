@@ -56,6 +56,10 @@ public final class RestGateway implements ClusterRest {
   private final BooleanSupplier ready;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
   private final ThreadLocal<String> awaitedRun = new ThreadLocal<>();
+
+  /** Ends the calling thread's read of a note that has no owner. */
+  private final ThreadLocal<Runnable> unownedRead = new ThreadLocal<>();
+
   private volatile Dispatcher dispatcher;
 
   /**
@@ -63,7 +67,7 @@ public final class RestGateway implements ClusterRest {
    * @param requests waits until this server has joined the cluster
    * @param runs also waits until this server has joined
    * @param ids finds the id of a note by its path; also waits until this server has joined
-   * @param handled called when the calling thread has handled a call; must not block
+   * @param handled called when the calling thread has handled a call
    * @param saves empty until this server has joined
    * @param roles returns the current roles of a user
    * @param ready whether load balancers should send users to this server; must not block
@@ -146,6 +150,7 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public void handled() {
+    endUnownedRead();
     saves.get().ifPresent(RequestSaves::discard);
     handled.run();
   }
@@ -261,6 +266,9 @@ public final class RestGateway implements ClusterRest {
       return null;
     }
     try {
+      if (NoteRequests.onlyReads(call.method(), call.path()) && readsUnowned(noteId.get())) {
+        return null;
+      }
       RestCall sent = wire(noteId.get(), call);
       return NoteRequests.awaitsRun(call.method(), call.path())
           ? runToEnd(sent.setRunId(RunCoordinator.newId()))
@@ -268,6 +276,32 @@ public final class RestGateway implements ClusterRest {
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("REST call failed method={} path={}", call.method(), call.path(), e);
       return unavailable(e);
+    }
+  }
+
+  /** One round trip to the leader confirms the text, the permissions and that nobody owns it. */
+  private boolean readsUnowned(String noteId) throws IOException {
+    endUnownedRead();
+    if (!requests.get().isUnowned(noteId)) {
+      return false;
+    }
+    try {
+      unownedRead.set(rights.readOnce());
+    } catch (IOException e) {
+      throw new IOException("The note cannot be used now: " + e.getCause().getMessage(), e);
+    }
+    boolean loaded = requests.get().loadUnowned(noteId);
+    if (!loaded) {
+      endUnownedRead();
+    }
+    return loaded;
+  }
+
+  private void endUnownedRead() {
+    Runnable end = unownedRead.get();
+    unownedRead.remove();
+    if (end != null) {
+      end.run();
     }
   }
 

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -11,8 +12,10 @@ import org.apache.zeppelin.clustering.notes.TreeFollower;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -24,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class ZeppelinNotes implements LocalNotes {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinNotes.class);
+
+  /** The maps and other objects of a note or a paragraph. */
+  private static final long OBJECT_BYTES = 3_000;
 
   private final NoteManager notes;
   private final NotebookRepo storage;
@@ -94,27 +100,56 @@ public final class ZeppelinNotes implements LocalNotes {
   }
 
   void reload(String noteId) throws IOException {
-    try {
-      zeppelin.withNote(
-          notes,
-          noteId,
-          false,
-          old -> {
-            // Code that still uses the old object must not save it over the new one.
-            old.setRemoved(true);
-            return null;
-          });
-    } catch (CorruptedNoteException e) {
-      // A user who owns the note can still remove it.
-      LOGGER.warn("Note is damaged and can only be removed note={}", noteId);
-      return;
-    }
+    forget(noteId);
     try {
       kept.read(() -> zeppelin.withNote(notes, noteId, true, fresh -> null));
     } catch (CorruptedNoteException e) {
-      // The message of the exception contains the text, and the rights were not checked yet.
-      throw new IOException("Note " + noteId + " is damaged and cannot be read", e.getCause());
+      // A user who owns the note can still remove it.
+      LOGGER.warn("Note is damaged and can only be removed note={}", noteId);
     }
+  }
+
+  @Override
+  public void forget(String noteId) {
+    // Code that still uses the old object must not save it over a new one.
+    zeppelin.drop(notes, noteId).ifPresent(old -> old.setRemoved(true));
+  }
+
+  @Override
+  public boolean readUnowned(String noteId) {
+    forget(noteId);
+    try {
+      return kept.read(
+          () ->
+              zeppelin.withNote(
+                  notes, noteId, true, note -> !Recovery.isUnfinished(note) && !recovery.hasRun(note)));
+    } catch (IOException e) {
+      LOGGER.debug("Note not read without a claim note={}", noteId, e);
+      return false;
+    }
+  }
+
+  @Override
+  public long bytes(String noteId) {
+    try {
+      return zeppelin.withNote(notes, noteId, false, ZeppelinNotes::bytes);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Size of note not estimated note={}", noteId, e);
+      return OBJECT_BYTES;
+    }
+  }
+
+  private static long bytes(Note note) {
+    long chars = 0;
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      Paragraph paragraph = note.getParagraph(i);
+      chars += Objects.toString(paragraph.getText(), "").length();
+      InterpreterResult result = paragraph.getReturn();
+      if (result != null && result.message() != null) {
+        chars += result.message().stream().mapToLong(m -> Objects.toString(m.getData(), "").length()).sum();
+      }
+    }
+    return Character.BYTES * chars + OBJECT_BYTES * (1 + note.getParagraphCount());
   }
 
   /** Reads a note in memory. Returns {@code otherwise} if it is damaged. */
@@ -159,13 +194,8 @@ public final class ZeppelinNotes implements LocalNotes {
     if (path == null) {
       return false;
     }
-    Note stored = kept.read(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
-    for (int i = 0; i < stored.getParagraphCount(); i++) {
-      if (Recovery.isUnfinished(stored.getParagraph(i))) {
-        return true;
-      }
-    }
-    return false;
+    return Recovery.isUnfinished(
+        kept.read(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.javax.RestFilter;
@@ -51,6 +52,15 @@ final class Release010 implements ZeppelinRelease {
           "run scheduled notes without a request for notes",
           "org.apache.zeppelin.server.ZeppelinServer",
           "sharedServiceLocator");
+
+  private static final String TO_DROP = "free the memory of a note that another server may change";
+
+  private static final NamedMember NODE =
+      new NamedMember(
+          TO_DROP, "org.apache.zeppelin.notebook.NoteManager", "getNoteNode", "java.lang.String");
+
+  private static final NamedMember NOTE_OF_NODE =
+      NamedMember.field(TO_DROP, "org.apache.zeppelin.notebook.NoteManager$NoteNode", "note");
 
   @Override
   public String line() {
@@ -110,6 +120,27 @@ final class Release010 implements ZeppelinRelease {
       throw new IOException("There is no note " + noteId);
     }
     return use.with(note);
+  }
+
+  /** Replaces the object: {@code Note.unLoad} would empty it while other threads use it. */
+  @Override
+  public Optional<Note> drop(NoteManager notes, String noteId) {
+    NoteManager.NoteNode node;
+    try {
+      node = (NoteManager.NoteNode) NODE.call(notes, notes.getNotesInfo().get(noteId));
+    } catch (InvocationTargetException removedOrMoving) {
+      return Optional.empty();
+    }
+    synchronized (node) {
+      Note note = node.getRawNote();
+      if (!note.isLoaded() || !note.getId().equals(noteId)) {
+        return Optional.empty();
+      }
+      NOTE_OF_NODE.write(node, new Note(new NoteInfo(noteId, note.getPath())));
+      // Its folder may have been moved meanwhile.
+      node.updateNotePath();
+      return Optional.of(note);
+    }
   }
 
   @Override
@@ -175,6 +206,8 @@ final class Release010 implements ZeppelinRelease {
         ADD,
         SAVE,
         SERVICES,
+        NODE,
+        NOTE_OF_NODE,
         NoteConnections.TABLE,
         JobQueue.QUEUE,
         SiteSettings.PROPERTIES,

@@ -61,7 +61,7 @@ final class Release011 extends SinceRelease011 {
         ADD,
         CLOSE,
         PROCESS,
-        PROCESS_COMPLETE,
+        PROCESS_COMPLETE, CACHE, DROP,
         SAVE,
         SOCKET,
         INDEX_NOTE,

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
@@ -54,6 +55,18 @@ abstract class SinceRelease011 implements ZeppelinRelease {
   static final NamedMember INDEX_PARAGRAPH =
       new NamedMember(
           TO_INDEX, SEARCH, "updateParagraphIndex", "java.lang.String", "java.lang.String");
+
+  private static final String TO_DROP = "free the memory of a note that another server may change";
+
+  static final NamedMember CACHE =
+      NamedMember.field(TO_DROP, "org.apache.zeppelin.notebook.NoteManager", "noteCache");
+
+  static final NamedMember DROP =
+      new NamedMember(
+          TO_DROP,
+          "org.apache.zeppelin.notebook.NoteManager$NoteCache",
+          "removeNote",
+          "java.lang.String");
 
   private static final String PROCESSOR = "org.apache.zeppelin.notebook.Notebook$NoteProcessor";
   static final NamedMember PROCESS =
@@ -138,6 +151,15 @@ abstract class SinceRelease011 implements ZeppelinRelease {
   @Override
   public final <T> T withNote(Notebook notebook, String noteId, NoteUse<T> use) throws IOException {
     return result(noteId, () -> PROCESS_COMPLETE.call(notebook, noteId, processor(noteId, use)));
+  }
+
+  @Override
+  public final Optional<Note> drop(NoteManager notes, String noteId) {
+    try {
+      return Optional.ofNullable((Note) DROP.call(CACHE.read(notes), noteId));
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException("Note " + noteId + " stays in memory", e.getCause());
+    }
   }
 
   private static <T> Object processor(String noteId, NoteUse<T> use) {

@@ -98,7 +98,7 @@ abstract class SinceRelease012 extends SinceRelease011 {
         List.of(
             CLOSE,
             PROCESS,
-            PROCESS_COMPLETE,
+            PROCESS_COMPLETE, CACHE, DROP,
             SAVE,
             SOCKET,
             LOAD,

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.FileNames;
@@ -48,6 +49,13 @@ public interface ZeppelinRelease {
    */
   <T> T withNote(NoteManager notes, String noteId, boolean reload, NoteUse<T> use)
       throws IOException;
+
+  /**
+   * Removes a note from memory, so that its next use reads it from the storage.
+   *
+   * @return the object that was in memory; empty if there was none
+   */
+  Optional<Note> drop(NoteManager notes, String noteId);
 
   /**
    * Executes an action on a note that is completely initialised, so that its paragraphs can run.

@@ -2,32 +2,48 @@
 package org.apache.zeppelin.clustering.zeppelin.search;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.UnownedNotes;
 import org.apache.zeppelin.clustering.rpc.SearchCalls;
 import org.apache.zeppelin.clustering.rpc.wire.SearchHit;
 import org.apache.zeppelin.clustering.search.Authorities;
+import org.apache.zeppelin.clustering.search.IndexFollower;
 import org.apache.zeppelin.clustering.search.SearchMerge;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.search.SearchService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Searches the indexes of all servers and merges the hits. Zeppelin's index contains only changes
- * on its own server. All changes of a note happen on its owner, which also indexes the note when it
- * becomes the owner. Any thread may call.
+ * Searches the indexes of all servers and merges the hits. All changes of a note happen on its
+ * owner, which indexes the note when it becomes the owner. The other servers index it after its
+ * release. Any thread may call.
  */
 @TouchesZeppelin("search the notes of all servers")
 public final class SearchPages implements SearchCalls, AutoCloseable {
@@ -39,6 +55,11 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   private final ThreadFlag own = new ThreadFlag();
   private final ExecutorService indexing = DaemonThreads.pool("cluster-search", 1);
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-search-follower");
+
+  /** No search runs between the removal of a note's entries and their replacement. */
+  private final ReadWriteLock refreshing = new ReentrantReadWriteLock(true);
+
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
@@ -46,6 +67,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   private final Supplier<SearchService> index;
   private final Peers peers;
   private final Authorities authorities;
+  private final UnownedNotes unowned;
+  private final IndexFollower follower;
 
   /**
    * @param index supplies Zeppelin's index; null until it exists, and when search is disabled
@@ -54,12 +77,14 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       ClusterServices services,
       ZeppelinRelease zeppelin,
       NoteManager notes,
-      NoteOwners owners,
+      OpenNotes open,
       Supplier<SearchService> index) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.notes = notes;
-    this.owners = owners;
+    this.owners = open.owners();
+    this.unowned = open.unowned();
+    this.follower = new IndexFollower(services.metadata(), stateFile(services.settings()), this::refresh);
     this.index = index;
     this.peers = new Peers(services.metadata(), services.clients());
     this.authorities =
@@ -70,14 +95,52 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
             System::nanoTime);
   }
 
+  private static Optional<Path> stateFile(ClusterSettings settings) {
+    ZeppelinConfiguration zeppelin = settings.zeppelin();
+    Path directory =
+        zeppelin.isZeppelinSearchUseDisk()
+            ? Path.of(zeppelin.getZeppelinSearchIndexPath())
+            : settings.storage().directory().getParent();
+    return Optional.of(directory.resolve(".search-state"))
+        .filter(file -> zeppelin.getBoolean(ConfVars.ZEPPELIN_SEARCH_ENABLE));
+  }
+
   public void start() {
     authorities.start();
+    DaemonThreads.repeat(timer, this::follow, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void follow() {
+    try {
+      if (services.servers().session().isPresent()) {
+        follower.run();
+      }
+    } catch (IOException | MetadataException e) {
+      LOGGER.debug("Search index is behind, retrying", e);
+    }
+  }
+
+  private void refresh(String noteId) throws IOException {
+    SearchService present = Objects.requireNonNull(index.get(), "Zeppelin has no index yet");
+    if (!notes.getNotesInfo().containsKey(noteId)) {
+      throw new IOException("the note is not in the list yet");
+    }
+    unowned.forget(noteId);
+    Note note = zeppelin.withNote(notes, noteId, false, fresh -> fresh);
+    refreshing.writeLock().lock();
+    try {
+      zeppelin.removeFromIndex(present, noteId);
+      zeppelin.index(present, note);
+    } finally {
+      refreshing.writeLock().unlock();
+      unowned.forget(noteId);
+    }
   }
 
   /**
    * Returns the search result of all servers.
    *
-   * @param here hits in the index of this server
+   * @param here hits in the index of this server, which can lack a note that is being indexed
    */
   public List<Map<String, String>> found(String query, List<Map<String, String>> here) {
     if (own.isSet()) {
@@ -92,7 +155,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
             (other, e) ->
                 LOGGER.warn(
                     "Search index of a server not searched, no answer server={}", other, e));
-    answers.put(self, believable(here));
+    answers.put(self, search(query));
     List<Map<String, String>> all = new ArrayList<>();
     Map<String, String> known = notes.getNotesInfo();
     // Hits for unknown notes are dropped, because Zeppelin treats such notes as readable for all
@@ -109,7 +172,14 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     if (present == null) {
       return List.of();
     }
-    return own.call(() -> believable(present.query(query)));
+    List<Map<String, String>> found;
+    refreshing.readLock().lock();
+    try {
+      found = own.call(() -> present.query(query));
+    } finally {
+      refreshing.readLock().unlock();
+    }
+    return believable(found);
   }
 
   /**
@@ -130,6 +200,11 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   private boolean isThere(SearchHit hit) {
     String noteId = SearchMerge.noteId(hit);
     if (!notes.getNotesInfo().containsKey(noteId)) {
+      if (services.servers().session().isPresent()
+          && services.metadata().local().get(Keys.permission(noteId)).isEmpty()) {
+        // Removed while this server was down.
+        removed(noteId);
+      }
       return false;
     }
     String paragraphId = hit.getId().substring(hit.getId().lastIndexOf('/') + 1);
@@ -217,6 +292,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   @Override
   public void close() {
     authorities.close();
+    timer.shutdownNow();
     indexing.shutdownNow();
   }
 }

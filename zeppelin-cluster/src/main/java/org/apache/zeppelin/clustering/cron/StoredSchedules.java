@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cron;
+
+import com.google.common.collect.Lists;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives this server the schedules that it has not received as published changes: after its start,
+ * a snapshot or an import. It reads only the notes that can have one.
+ *
+ * <p>With own storage, the metadata list the notes with a schedule. The list is complete for all
+ * texts up to a log index, whichever release or import has saved them; later texts are read. The
+ * files of a shared storage can change from outside, so Zeppelin reads all of them at its start.
+ *
+ * <p>Thread-safe.
+ */
+public final class StoredSchedules {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(StoredSchedules.class);
+
+  /** Followed by the id of a note that has a schedule, or could not be read. */
+  private static final String LISTED = Keys.LOCK_PREFIX + "scheduled/";
+
+  /** Its text is the log index up to which the list is complete. */
+  private static final String COMPLETE = Keys.LOCK_PREFIX + "scheduled-until";
+
+  /** The leader completes the list after so many log entries, which keeps a start short. */
+  private static final long MAX_LAG = 2_000;
+
+  private static final int COMMANDS_PER_REQUEST = 1_000;
+  private static final int RUNS_UNTIL_RETRY = 40;
+
+  private final Metadata metadata;
+  private final boolean own;
+  private final Notes notes;
+  private final AtomicBoolean missed;
+
+  /** The versions of the texts whose schedules this object has set, by note id. */
+  private final Map<String, Long> scheduled = new HashMap<>();
+
+  private final Set<String> unread = new HashSet<>();
+
+  /** With a shared storage, the log index and the claimed notes when nothing was missing. */
+  private long sharedIndex;
+
+  private Set<String> sharedClaims;
+  private long runs;
+
+  /** The notes and the scheduler of this server. */
+  public interface Notes {
+
+    /** The cron expression that a note has in the storage; null if it has none or was removed. */
+    String read(String noteId) throws IOException;
+
+    /** As {@link LocalCron#schedule}. */
+    void schedule(String noteId, String cron);
+
+    /** Ids of the notes that the scheduler has. */
+    Set<String> scheduled();
+  }
+
+  /**
+   * @param own true for own storage
+   */
+  public StoredSchedules(Metadata metadata, boolean own, Notes notes) {
+    this.metadata = metadata;
+    this.own = own;
+    this.notes = notes;
+    this.missed = new AtomicBoolean(own);
+    remember(metadata.local());
+  }
+
+  private void remember(MetadataView view) {
+    sharedIndex = view.index();
+    sharedClaims = view.versions(Keys.NOTE_PREFIX).keySet();
+  }
+
+  /** Lets the next {@link #run} read schedules. Does not block. */
+  public void missed() {
+    missed.set(true);
+  }
+
+  /** Call this several times a second, while this server has a session and a scheduler. */
+  public synchronized void run() {
+    MetadataView view = metadata.local();
+    if (missed.getAndSet(false)) {
+      catchUp(view);
+    } else if (own && view.index() - complete(view) > MAX_LAG && metadata.status().leading()) {
+      // Sets no schedule: as in Zeppelin, a copy of a scheduled note does not run before a restart.
+      updateList(view, this::hasSchedule);
+    }
+    if (++runs % RUNS_UNTIL_RETRY == 0) {
+      List.copyOf(unread).forEach(this::schedule);
+    }
+  }
+
+  private void catchUp(MetadataView view) {
+    Set<String> noteIds = new LinkedHashSet<>(notes.scheduled());
+    if (own) {
+      noteIds.addAll(view.versions(LISTED).keySet());
+      noteIds.forEach(this::schedule);
+      updateList(view, this::schedule);
+    } else {
+      noteIds.addAll(sharedClaims);
+      noteIds.addAll(newer(view, OpenedNotes.PREFIX, sharedIndex));
+      remember(view);
+      noteIds.addAll(sharedClaims);
+      noteIds.forEach(this::schedule);
+    }
+  }
+
+  /** Sets the stored schedule of a note. Returns false if the note certainly has none. */
+  private boolean schedule(String noteId) {
+    long version = version(noteId);
+    if (own && Long.valueOf(version).equals(scheduled.get(noteId))) {
+      return true;
+    }
+    scheduled.remove(noteId);
+    try {
+      String cron = notes.read(noteId);
+      // The owner saves a new schedule before it publishes it.
+      if (version(noteId) != version) {
+        unread.add(noteId);
+        return true;
+      }
+      notes.schedule(noteId, cron);
+      unread.remove(noteId);
+      if (cron != null) {
+        scheduled.put(noteId, version);
+      }
+      return cron != null;
+    } catch (IOException | RuntimeException e) {
+      if (unread.add(noteId)) {
+        LOGGER.warn("Schedule of a note cannot be read, retrying note={} reason={}", noteId, e.toString());
+      }
+      return true;
+    }
+  }
+
+  private boolean hasSchedule(String noteId) {
+    try {
+      return notes.read(noteId) != null;
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Schedule of a note cannot be read note={}", noteId, e);
+      return true;
+    }
+  }
+
+  /**
+   * Examines the texts that are newer than the list, and commits the result. A conflict means that
+   * another server has done so.
+   */
+  private void updateList(MetadataView view, Predicate<String> hasSchedule) {
+    Set<String> listed = view.versions(LISTED).keySet();
+    Set<String> newer = newer(view, Keys.CONTENT_PREFIX, complete(view));
+    Set<String> found = newer.stream().filter(hasSchedule).collect(Collectors.toSet());
+    if (newer.isEmpty() && view.index() - complete(view) <= MAX_LAG) {
+      return;
+    }
+    long version = view.version(COMPLETE);
+    // Only the request that sets the index removes notes: another server may count on them.
+    List<Command> last = new ArrayList<>(List.of(EntryCommands.set(COMPLETE, version, text(view.index()))));
+    listed.stream()
+        .filter(id -> newer.contains(id) ? !found.contains(id) : view.get(Keys.content(id)).isEmpty())
+        .limit(COMMANDS_PER_REQUEST)
+        .forEach(id -> last.add(EntryCommands.remove(LISTED + id)));
+    List<Command> additions =
+        found.stream()
+            .filter(id -> !listed.contains(id))
+            .map(id -> Command.put(new PutCommand(LISTED + id, text(view.index()))))
+            .collect(Collectors.toList());
+    try {
+      if (Lists.partition(additions, COMMANDS_PER_REQUEST).stream().allMatch(this::commit)) {
+        commit(last);
+      }
+    } catch (MetadataException e) {
+      LOGGER.debug("List of scheduled notes not committed", e);
+    }
+  }
+
+  private boolean commit(List<Command> commands) {
+    Result result = Blocking.await(metadata.commit(commands));
+    Blocking.await(metadata.applied(result.getIndex()));
+    return result.getCode() == ResultCode.OK;
+  }
+
+  private static EntryValue text(long index) {
+    return EntryValue.lock(new LockEntry(Long.toString(index), ""));
+  }
+
+  private static long complete(MetadataView view) {
+    return view.read(COMPLETE, entry -> Long.valueOf(entry.getValue().getLock().getOwner())).orElse(0L);
+  }
+
+  private static Set<String> newer(MetadataView view, String prefix, long index) {
+    return view.versions(prefix).entrySet().stream()
+        .filter(entry -> entry.getValue() > index)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  private long version(String noteId) {
+    return metadata.local().version(Keys.content(noteId));
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.search;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has this server index each changed note when its owner has released it, also after a downtime.
+ * Like Zeppelin, it leaves out notes that nobody has ever opened. A file records the log index that
+ * the index has reached, and the notes that still wait.
+ *
+ * <p>One thread calls {@link #run} every second.
+ */
+public final class IndexFollower {
+
+  private static final Logger LOG = LoggerFactory.getLogger(IndexFollower.class);
+
+  private static final int NOTES_PER_RUN = 500;
+  private static final int RUNS_UNTIL_RETRY = 60;
+
+  private final Metadata metadata;
+  private final Optional<Path> file;
+  private final Index index;
+  private final Set<String> due = new LinkedHashSet<>();
+
+  /** Changed notes that have an owner, or could not be read. */
+  private final Set<String> waiting = new HashSet<>();
+
+  /** The view of the last run; null before the first. */
+  private MetadataView seen;
+
+  private long runs;
+
+  /** The search index of this server. */
+  @FunctionalInterface
+  public interface Index {
+    /** Replaces all entries of a note by its stored text. */
+    void refresh(String noteId) throws IOException;
+  }
+
+  /**
+   * @param file must be lost together with the index; empty if search is disabled
+   */
+  public IndexFollower(Metadata metadata, Optional<Path> file, Index index) {
+    this.metadata = metadata;
+    this.file = file;
+    this.index = index;
+  }
+
+  /**
+   * Indexes the notes that are due.
+   *
+   * @throws MetadataException if no majority is reachable; the next run continues
+   */
+  public void run() throws IOException {
+    if (seen == null) {
+      // The file can be ahead of what this server has applied since its start.
+      Blocking.await(metadata.get(Keys.NOTE_STORE));
+    }
+    MetadataView view = metadata.local();
+    collect(view);
+    List<Command> removals = new ArrayList<>();
+    boolean indexed = false;
+    for (String noteId : due.stream().limit(NOTES_PER_RUN).collect(Collectors.toList())) {
+      long opened = view.version(OpenedNotes.PREFIX + noteId);
+      if (opened > 0 && view.version(Keys.permission(noteId)) == 0) {
+        removals.add(EntryCommands.remove(OpenedNotes.PREFIX + noteId));
+      } else if (opened > 0 && file.isPresent()) {
+        indexed |= refresh(view, noteId);
+      }
+      if (Thread.currentThread().isInterrupted()) {
+        // Zeppelin only logs that it could not write the index.
+        return;
+      }
+      due.remove(noteId);
+    }
+    if (indexed) {
+      List<String> lines = new ArrayList<>(List.of(Long.toString(view.index())));
+      lines.addAll(due);
+      lines.addAll(waiting);
+      new DurableFiles().replace(file.get(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+    }
+    if (!removals.isEmpty()) {
+      Blocking.await(metadata.commit(removals));
+    }
+  }
+
+  private void collect(MetadataView view) {
+    // Own storage also shows whether an owner has changed the note.
+    String prefix = view.get(Keys.NOTE_STORE).isPresent() ? Keys.CONTENT_PREFIX : OpenedNotes.PREFIX;
+    Set<String> mayBeRemoved;
+    if (seen == null) {
+      long reached = readFile(view);
+      mayBeRemoved = view.versions(OpenedNotes.PREFIX).keySet();
+      mayBeRemoved.stream().filter(id -> view.version(prefix + id) > reached).forEach(due::add);
+    } else {
+      mayBeRemoved = view.changedSince(seen, Keys.PERMISSION_PREFIX);
+      view.changedSince(seen, prefix).stream()
+          .filter(id -> view.version(OpenedNotes.PREFIX + id) > 0)
+          .forEach(due::add);
+      view.changedSince(seen, Keys.NOTE_PREFIX).stream().filter(waiting::remove).forEach(due::add);
+    }
+    mayBeRemoved.stream().filter(id -> view.version(Keys.permission(id)) == 0).forEach(due::add);
+    if (++runs % RUNS_UNTIL_RETRY == 0) {
+      due.addAll(waiting);
+      waiting.clear();
+    }
+    seen = view;
+  }
+
+  /** Adds the notes in the file to the due ones, and returns its log index; 0 without a file. */
+  private long readFile(MetadataView view) {
+    try {
+      List<String> lines = file.isPresent() ? Files.readAllLines(file.get()) : List.of();
+      long reached = lines.isEmpty() ? 0 : Long.parseLong(lines.get(0));
+      lines.stream().skip(1).forEach(due::add);
+      // A later index is that of another cluster.
+      return reached <= view.index() ? reached : 0;
+    } catch (IOException | NumberFormatException e) {
+      LOG.debug("State of the search index not read, indexing all opened notes", e);
+      return 0;
+    }
+  }
+
+  /** Returns false if the note has to wait. */
+  private boolean refresh(MetadataView view, String noteId) {
+    waiting.add(noteId);
+    if (view.version(Keys.note(noteId)) > 0) {
+      return false;
+    }
+    try {
+      index.refresh(noteId);
+      return waiting.remove(noteId);
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("Note not indexed, retrying later note={}", noteId, e);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.access;
+
+import static org.junit.Assert.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.junit.Test;
+
+/** Counts how often Zeppelin's file with thousands of permissions is written. */
+public class PermissionFollowerTest {
+
+  private static final int NOTES = 5_000;
+
+  private final AppliedLog log = new AppliedLog();
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private MetadataListener listener;
+  private int saves;
+
+  private void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  @Test
+  public void aLargeFileWaitsForSeveralChangesOrTheStop() throws InterruptedException {
+    for (int i = 0; i < NOTES; i++) {
+      log.permit("n" + i);
+    }
+    Watch watch = mock(Watch.class);
+    when(watch.start()).thenAnswer(call -> log.metadata().local());
+    when(log.metadata().watch(any()))
+        .thenAnswer(
+            call -> {
+              listener = call.getArgument(0);
+              return watch;
+            });
+    ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
+    doAnswer(call -> tasks.add(call.getArgument(0))).when(executor).execute(any());
+    when(executor.schedule(any(Runnable.class), anyLong(), any()))
+        .thenAnswer(
+            call -> {
+              tasks.add(call.getArgument(0));
+              return null;
+            });
+    when(executor.awaitTermination(anyLong(), any())).thenReturn(true);
+    LocalPermissions local = mock(LocalPermissions.class);
+    doAnswer(call -> saves++).when(local).save();
+    PermissionFollower follower = new PermissionFollower(log.metadata(), local, executor);
+    follower.start();
+    runTasks();
+    assertEquals(1, saves);
+
+    for (int i = 0; i < 12; i++) {
+      listener.changed(0, Keys.permission("n" + i), Optional.empty(), Optional.empty());
+      runTasks();
+    }
+    assertEquals(3, saves);
+    follower.close();
+    runTasks();
+    assertEquals(4, saves);
+  }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.search;
+
+import static org.junit.Assert.assertEquals;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Parameterized;
+
+/** Tests which of thousands of notes a server indexes, with both storages. */
+@RunWith(Parameterized.class)
+public class IndexFollowerTest {
+
+  private static final int NOTES = 2_000;
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final boolean own;
+  private final AppliedLog log = new AppliedLog();
+  private final List<String> indexed = new ArrayList<>();
+  private final Set<String> unreadable = new HashSet<>();
+  private IndexFollower follower;
+
+  public IndexFollowerTest(boolean own) {
+    this.own = own;
+  }
+
+  @Parameterized.Parameters(name = "own={0}")
+  public static List<Boolean> storages() {
+    return List.of(true, false);
+  }
+
+  @Before
+  public void openAllNotesButOne() throws IOException {
+    if (own) {
+      log.useOwnStorage();
+      log.save("imported");
+    }
+    log.permit("imported");
+    for (int i = 0; i < NOTES; i++) {
+      log.permit("n" + i);
+      edit("n" + i);
+      release("n" + i);
+    }
+    restart();
+    assertEquals(NOTES, run(5).size());
+  }
+
+  private void restart() {
+    follower =
+        new IndexFollower(
+            log.metadata(),
+            Optional.of(folder.getRoot().toPath().resolve("state")),
+            noteId -> {
+              if (unreadable.contains(noteId)) {
+                throw new IOException("on purpose");
+              }
+              indexed.add(noteId);
+            });
+  }
+
+  private void edit(String noteId) {
+    log.claim(noteId);
+    log.commit(OpenedNotes.record(noteId));
+    if (own) {
+      log.save(noteId);
+    }
+  }
+
+  private void release(String noteId) {
+    log.remove(Keys.note(noteId));
+  }
+
+  private List<String> run(int times) throws IOException {
+    indexed.clear();
+    for (int i = 0; i < times; i++) {
+      follower.run();
+    }
+    return indexed;
+  }
+
+  @Test
+  public void aRestartIndexesOnlyWhatHasChangedMeanwhile() throws IOException {
+    edit("n7");
+    release("n7");
+    restart();
+    assertEquals(List.of("n7"), run(2));
+    restart();
+    assertEquals(List.of(), run(2));
+  }
+
+  @Test
+  public void anOpenNoteWaitsForItsReleaseAlsoAcrossARestart() throws IOException {
+    edit("n1");
+    edit("n2");
+    assertEquals(List.of(), run(1));
+    release("n2");
+    assertEquals(List.of("n2"), run(1));
+    release("n1");
+    restart();
+    assertEquals(List.of("n1"), run(1));
+  }
+
+  @Test
+  public void anUnreadableNoteIsIndexedLaterAndARemovedOneLeavesNoEntry() throws IOException {
+    unreadable.add("n1");
+    edit("n1");
+    release("n1");
+    log.remove(Keys.permission("n2"));
+    assertEquals(List.of(), run(1));
+    assertEquals(Optional.empty(), log.metadata().local().get(OpenedNotes.PREFIX + "n2"));
+    unreadable.clear();
+    assertEquals(List.of("n1"), run(60));
+  }
+}
