@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.notes;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -19,13 +20,22 @@ public final class UserRequests {
   
   private final BrowserForwarder browsers;
   private final RestForwarder rest;
+  private final UnownedNotes unowned;
+  private final Consumer<String> ended;
 
+  /**
+   * @param ended gets the id of a note when a request no longer uses it
+   */
   UserRequests(
       LocalNotes notes,
       NoteUses uses,
       
       BrowserForwarder browsers,
-      RestForwarder rest) {
+      RestForwarder rest,
+      UnownedNotes unowned,
+      Consumer<String> ended) {
+    this.unowned = unowned;
+    this.ended = ended;
     this.notes = notes;
     this.uses = uses;
     
@@ -93,6 +103,20 @@ public final class UserRequests {
     return rest.forward(call);
   }
 
+  /** True if a request that changes nothing probably needs no owner. Does not block. */
+  public boolean isUnowned(String noteId) {
+    return unowned.isReadable(noteId);
+  }
+
+  /**
+   * Prepares a note for a request that changes nothing. Call this after a linearizable read.
+   *
+   * @return false if the request must be forwarded; true if this server's Zeppelin can handle it
+   */
+  public boolean loadUnowned(String noteId) {
+    return unowned.load(noteId);
+  }
+
   /** Keeps a note that the calling thread adds on this server, until it calls {@link #handled}. */
   public void adds(String noteId) {
     uses.enterAsThread(noteId);
@@ -100,6 +124,6 @@ public final class UserRequests {
 
   /** Call this when the calling thread has completed a user's request, or has failed to. */
   public void handled() {
-    uses.exitAll();
+    uses.exitAll().forEach(ended);
   }
 }

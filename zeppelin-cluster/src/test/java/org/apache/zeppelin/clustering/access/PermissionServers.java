@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import static org.junit.Assert.assertEquals;
 
 import java.io.IOException;
@@ -15,6 +12,9 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -57,6 +57,15 @@ public abstract class PermissionServers {
 
     @Override
     public void reload(String noteId) {}
+
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
 
     @Override
     public void place(String noteId) {}
@@ -110,7 +119,7 @@ public abstract class PermissionServers {
                 throw new IllegalStateException("no REST here");
               },
               (key, commands) -> node.metadata.commit(commands),
-              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000),
+              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
               "test",
               System::nanoTime);
       open.add(notes);

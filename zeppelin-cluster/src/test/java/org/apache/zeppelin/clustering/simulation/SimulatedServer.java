@@ -11,13 +11,11 @@ import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
 import org.apache.zeppelin.clustering.notes.NoteSettings;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.OwnerLocks;
-import org.apache.zeppelin.clustering.notes.PathLocks;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
@@ -107,7 +105,7 @@ final class SimulatedServer {
             new NoBrowsers(),
             zeppelin::handle,
             retries::submit,
-            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS),
+            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS, Long.MAX_VALUE),
             RELEASE,
             System::nanoTime);
     runs =

@@ -9,11 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.PathLocks;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
@@ -196,6 +195,15 @@ final class SimulatedZeppelin implements LocalNotes {
       memory.put(noteId, text);
     }
   }
+
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
 
   @Override
   public void place(String noteId) {}

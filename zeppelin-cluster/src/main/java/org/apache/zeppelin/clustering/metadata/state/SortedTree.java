@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.state;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /**
  * Immutable sorted map, as a balanced tree (AVL). A change copies the path from the root to one
@@ -52,16 +54,11 @@ final class SortedTree<K extends Comparable<K>, V> {
 
   /** Returns null if the key does not exist. */
   V get(K key) {
-    Node<K, V> node = find(key);
-    return node == null ? null : node.value;
-  }
-
-  private Node<K, V> find(K key) {
     Node<K, V> node = root;
     while (node != null) {
       int order = key.compareTo(node.key);
       if (order == 0) {
-        return node;
+        return node.value;
       }
       node = order < 0 ? node.left : node.right;
     }
@@ -91,35 +88,51 @@ final class SortedTree<K extends Comparable<K>, V> {
     visit(root, from, visitor);
   }
 
-  /**
-   * Returns the keys that have another object, or none, in the other tree. Skips the subtrees that
-   * both trees share.
-   */
-  Set<K> differences(SortedTree<K, V> other) {
-    Set<K> keys = new TreeSet<>();
-    addUnshared(root, other, keys);
-    addUnshared(other.root, this, keys);
-    return keys;
-  }
 
-  @SuppressWarnings("ReferenceEquality") // Unchanged nodes and values are shared.
-  private static <K extends Comparable<K>, V> void addUnshared(
-      Node<K, V> node, SortedTree<K, V> other, Set<K> keys) {
-    if (node == null) {
-      return;
-    }
-    Node<K, V> same = other.find(node.key);
-    if (same != node) {
-      if (same == null || same.value != node.value) {
-        keys.add(node.key);
-      }
-      addUnshared(node.left, other, keys);
-      addUnshared(node.right, other, keys);
-    }
-  }
+
+
 
   void visit(BiPredicate<K, V> visitor) {
     visit(root, null, visitor);
+  }
+
+  /**
+   * Reports the keys that have different values in the two trees, or are in only one of them. Skips
+   * the subtrees that both share, so the work depends on the number of changes between them.
+   */
+  void differences(SortedTree<K, V> other, Consumer<K> changed) {
+    Deque<Node<K, V>> mine = new ArrayDeque<>();
+    Deque<Node<K, V>> others = new ArrayDeque<>();
+    push(mine, root);
+    push(others, other.root);
+    while (!mine.isEmpty() || !others.isEmpty()) {
+      Node<K, V> a = mine.peek();
+      Node<K, V> b = others.peek();
+      if (a != b && Math.max(height(a), height(b)) > 1) {
+        split(height(a) > height(b) ? mine : others);
+        continue;
+      }
+      int order = a == null ? 1 : b == null ? -1 : a.key.compareTo(b.key);
+      if (order != 0) {
+        changed.accept((order < 0 ? mine : others).pop().key);
+      } else if (!Objects.equals(mine.pop().value, others.pop().value)) {
+        changed.accept(a.key);
+      }
+    }
+  }
+
+  /** Replaces the first subtree by its left side, its own entry and its right side. */
+  private static <K, V> void split(Deque<Node<K, V>> subtrees) {
+    Node<K, V> first = subtrees.pop();
+    push(subtrees, first.right);
+    push(subtrees, node(first, null, null));
+    push(subtrees, first.left);
+  }
+
+  private static <K, V> void push(Deque<Node<K, V>> subtrees, Node<K, V> node) {
+    if (node != null) {
+      subtrees.push(node);
+    }
   }
 
   private static <K extends Comparable<K>, V> boolean visit(

@@ -171,7 +171,9 @@ public final class ZeppelinTree implements LocalTree {
     }
     NoteManager.Folder former = present.get().getParent();
     present.get().setNotePath(path);
-    notes.getOrCreateFolder(parent(path)).addNoteNode(present.get());
+    NoteManager.Folder folder = notes.getOrCreateFolder(parent(path));
+ present.get().setParent(folder);
+ folder.getNotes().put(name(path), present.get());
     former.removeNote(name(paths().put(noteId, path)));
     prune(former);
   }
