@@ -125,6 +125,7 @@ final class Colleague {
   private Watcher page() throws IOException, InterruptedException {
     int server = server();
     Watcher page = new Watcher(http, cluster, server, tickets.get(server - 1));
+    page.failOnErrors();
     page.listNotes();
     return page;
   }

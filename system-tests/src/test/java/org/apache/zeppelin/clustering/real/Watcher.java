@@ -57,6 +57,16 @@ final class Watcher implements AutoCloseable {
             });
   }
 
+  /** From now on, an error of the server ends each wait, because it replaces the answer. */
+  void failOnErrors() {
+    next(
+        error -> {
+          expected.forEach(each -> each.came.completeExceptionally(new IOException(error)));
+          failOnErrors();
+        },
+        "\"op\":\"ERROR_INFO\"");
+  }
+
   /** Requests the list of notes, as each page does when it is opened, and waits for it. */
   void listNotes() throws IOException, InterruptedException {
     CompletableFuture<Long> list = next("\"op\":\"NOTES_INFO\"");
@@ -155,7 +165,8 @@ final class Watcher implements AutoCloseable {
     try {
       return came.get(WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw new IOException("The connection was lost before the expected message arrived", e);
+      throw new IOException(
+          "An error or a lost connection came in place of the expected message", e);
     } catch (TimeoutException e) {
       throw new IOException("The expected message did not arrive in " + WAIT_SECONDS + " s", e);
     }

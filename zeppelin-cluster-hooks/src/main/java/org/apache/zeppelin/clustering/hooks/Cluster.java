@@ -10,6 +10,7 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
@@ -40,6 +41,9 @@ public interface Cluster {
 
   /** Called when Zeppelin is about to send a message to a single browser. */
   void answers(Message message);
+
+  /** Called before each message to a {@link NotebookSocket}. True if the module sends it later. */
+  boolean holds(Object socket, String text);
 
   /** Called when Zeppelin has handled the message on this server. */
   void messageHandled(NotebookSocket socket, String text);
@@ -124,6 +128,17 @@ public interface Cluster {
 
   /** Called when Zeppelin has created its search index. */
   void searchMade(SearchService index);
+
+  /**
+   * Writes to the Lucene index, instead of Zeppelin.
+   *
+   * @param paragraph null for the name of the note
+   */
+  void index(SearchService index, String noteId, String noteName, Paragraph paragraph)
+      throws IOException;
+
+  /** Called before Zeppelin searches the index of this server. */
+  void searches();
 
   /**
    * Adds the results of other servers to a search.

@@ -142,6 +142,11 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
     hooks.add(
+        Hook.forPurpose("show a page nothing that is not saved")
+            .in("socket.NotebookSocket")
+            .method("send", STRING)
+            .advice("SocketHooks$Held"));
+    hooks.add(
         Hook.forPurpose("show no paragraph of a note that this server has lost")
             .in("socket.NotebookServer")
             .method("broadcastParagraph")

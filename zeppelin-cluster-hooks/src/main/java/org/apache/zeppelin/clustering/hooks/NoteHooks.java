@@ -226,5 +226,10 @@ final class NoteHooks {
               .advice("SearchHooks$Made"));
       hooks.add(query.in(index).method("query", STRING).advice("SearchHooks$Query"));
     }
+    hooks.add(
+        Hook.forPurpose("commit several changes of the search index together")
+            .in("search.LuceneSearch")
+            .method("updateDoc", STRING, STRING, "org.apache.zeppelin.notebook.Paragraph")
+            .advice("SearchHooks$Update"));
   }
 }

@@ -79,10 +79,17 @@ final class SchedulerHooks {
     @SuppressWarnings({"rawtypes", "unchecked"}) // The listener is generic only in some releases.
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Job.Status enter(
-        @Advice.FieldValue("job") Job<?> job, @Advice.FieldValue("listener") JobListener runner) {
+        @Advice.FieldValue("job") Job<?> job,
+        @Advice.FieldValue("listener") JobListener runner,
+        @Advice.FieldValue(value = "lastStatus", readOnly = false) Job.Status last) {
       Interpreter own = job instanceof Paragraph ? ((Paragraph) job).getInterpreter() : null;
       if (ClusterHooks.cluster() == null || !(own instanceof RemoteInterpreter)) {
         return null;
+      }
+      if (last == null && job.getStatus() == Job.Status.PENDING) {
+        // Zeppelin asks the first time before it has sent the paragraph.
+        last = Job.Status.PENDING;
+        return last;
       }
       RemoteInterpreter remote = (RemoteInterpreter) own;
       if (remote.isOpened() && Job.Status.RUNNING.name().equals(remote.getStatus(job.getId()))) {

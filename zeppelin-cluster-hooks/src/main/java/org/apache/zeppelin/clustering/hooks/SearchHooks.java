@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.SearchService;
 
 /** Advice for Zeppelin's search indexes: merges the results of all servers. */
@@ -23,8 +25,34 @@ final class SearchHooks {
     }
   }
 
+  static final class Update {
+    private Update() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.This SearchService index,
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) String noteName,
+        @Advice.Argument(2) Paragraph paragraph)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.index(index, noteId, noteName, paragraph);
+      }
+      return cluster != null;
+    }
+  }
+
   static final class Query {
     private Query() {}
+
+    @Advice.OnMethodEnter
+    static void enter() {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.searches();
+      }
+    }
 
     @Advice.OnMethodExit
     static void exit(

@@ -86,17 +86,33 @@ final class SocketHooks {
     }
   }
 
+  static final class Held {
+    private Held() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.This Object socket, @Advice.Argument(0) String text) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.holds(socket, text);
+    }
+  }
+
   static final class Send {
     private Send() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
-        @Advice.FieldValue("session") Session session, @Advice.Argument(0) String text) {
-      if (ClusterHooks.cluster() == null) {
+        @Advice.This Object socket,
+        @Advice.FieldValue("session") Session session,
+        @Advice.Argument(0) String text) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster == null) {
         return false;
       }
-      // Later releases of Zeppelin do the same.
-      session.getAsyncRemote().sendText(text);
+      // This advice can come before Held.
+      if (!cluster.holds(socket, text)) {
+        // Later releases of Zeppelin do the same.
+        session.getAsyncRemote().sendText(text);
+      }
       return true;
     }
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -44,8 +45,18 @@ public final class SharedCredentials {
    * @throws IOException if this server cannot read them; the message is for the user
    */
   public Map<String, String> of(String user) throws IOException {
+    return read(user, metadata.get(Keys.credential(user)));
+  }
+
+  /** Like {@link #of}, for a caller that has just committed something at this log index. */
+  public Map<String, String> at(String user, long index) throws IOException {
+    return read(user, metadata.applied(index).thenApply(view -> view.get(Keys.credential(user))));
+  }
+
+  private Map<String, String> read(String user, CompletableFuture<Optional<Entry>> entry)
+      throws IOException {
     try {
-      return open(user, Blocking.await(metadata.get(Keys.credential(user))));
+      return open(user, Blocking.await(entry));
     } catch (MetadataException e) {
       throw new IOException("Credentials cannot be read now: " + e.getMessage(), e);
     }

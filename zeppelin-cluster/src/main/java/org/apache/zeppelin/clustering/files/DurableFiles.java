@@ -84,9 +84,8 @@ public class DurableFiles {
     if (Files.isDirectory(directory)) {
       return;
     }
-    Files.createDirectory(directory);
+    PrivateFiles.createFolder(directory);
     try {
-      PrivateFiles.make(directory);
       flushNames(directory.toAbsolutePath().getParent());
     } catch (IOException e) {
       Files.delete(directory);

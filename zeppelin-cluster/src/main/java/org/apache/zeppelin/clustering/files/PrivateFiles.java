@@ -2,12 +2,15 @@
 package org.apache.zeppelin.clustering.files;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -65,6 +68,23 @@ public final class PrivateFiles {
             return goOn(failure);
           }
         });
+  }
+
+  /** Creates a file for the current user only, and opens it for writing. It must not exist. */
+  public static FileChannel create(Path file) throws IOException {
+    return FileChannel.open(
+        file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), only(file, FILE));
+  }
+
+  /** Creates a folder for the current user only. */
+  static void createFolder(Path folder) throws IOException {
+    Files.createDirectory(folder, only(folder, FOLDER));
+  }
+
+  private static FileAttribute<?>[] only(Path path, Set<PosixFilePermission> permissions) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)}
+        : new FileAttribute<?>[0];
   }
 
   /** A file that was deleted meanwhile needs no protection. */

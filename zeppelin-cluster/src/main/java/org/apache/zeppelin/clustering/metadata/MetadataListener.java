@@ -40,4 +40,9 @@ public interface MetadataListener {
 
   /** The other methods have been called for all changes up to the log index. */
   default void completed(long index) {}
+
+  /** False if this listener implements {@link #completed}, but needs no saves. */
+  default boolean needsSaves() {
+    return true;
+  }
 }

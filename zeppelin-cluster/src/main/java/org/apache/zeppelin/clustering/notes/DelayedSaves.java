@@ -7,6 +7,9 @@ import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -36,10 +39,13 @@ public final class DelayedSaves implements AutoCloseable {
   private static final int MAX_PAUSE_TICKS = 240;
   private static final int ATTEMPTS = 3;
 
+  /** A longer paragraph is saved as running after 100 ms. This wait ends just after that. */
+  private static final long POSTPONED_MILLIS = 120;
+
   private final NoteOwners owners;
   private final LocalNotes notes;
   private final ExecutorService executor;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-delayed-saves");
+  private final ScheduledExecutorService timer;
 
   /** Guarded by this, like the fields of its values. */
   private final Map<String, Unsaved> unsaved = new HashMap<>();
@@ -51,12 +57,24 @@ public final class DelayedSaves implements AutoCloseable {
     private boolean started;
     private int pauseTicks;
     private int ticksLeft;
+
+    /** The ends of postponed saves, by the number of their change. */
+    private final NavigableMap<Long, CompletableFuture<Boolean>> postponed = new TreeMap<>();
   }
 
   /**
    * @param executor has a thread for each save, because a large note must delay no other
    */
   public DelayedSaves(NoteOwners owners, LocalNotes notes, ExecutorService executor) {
+    this(owners, notes, executor, DaemonThreads.scheduler("cluster-delayed-saves"));
+  }
+
+  DelayedSaves(
+      NoteOwners owners,
+      LocalNotes notes,
+      ExecutorService executor,
+      ScheduledExecutorService timer) {
+    this.timer = timer;
     this.owners = owners;
     this.notes = notes;
     this.executor = executor;
@@ -82,6 +100,78 @@ public final class DelayedSaves implements AutoCloseable {
   public synchronized void changed(String noteId) {
     Unsaved note = unsaved.get(noteId);
     changed(noteId, note == null ? sentence -> {} : note.author);
+  }
+
+  /**
+   * Saves the note in a moment, unless another save does so earlier. Does not block.
+   *
+   * @param author as for {@link #changed(String, Consumer)}
+   * @return empty if the caller must save the note, because its last save has failed. Otherwise,
+   *     this completes when the note is saved or the author has been told that it is not; with
+   *     false if this server has lost the note
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed save is reported and repeated.
+  synchronized Optional<CompletableFuture<Boolean>> postpone(
+      String noteId, Optional<Consumer<String>> author) {
+    Unsaved earlier = unsaved.get(noteId);
+    if (timer.isShutdown() || (earlier != null && earlier.pauseTicks > 0)) {
+      return Optional.empty();
+    }
+    author.ifPresentOrElse(present -> changed(noteId, present), () -> changed(noteId));
+    Unsaved note = unsaved.get(noteId);
+    if (earlier == null) {
+      // The next tick can be at once.
+      note.ticksLeft = 2;
+    }
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    note.postponed.put(note.changes, end);
+    timer.schedule(
+        () -> {
+          if (!end.isDone()) {
+            start(noteId, note);
+          }
+        },
+        POSTPONED_MILLIS,
+        TimeUnit.MILLISECONDS);
+    return Optional.of(end);
+  }
+
+  /** True while a {@linkplain #postpone postponed} save of the note has not ended. */
+  public synchronized boolean hasPostponed(String noteId) {
+    return has(noteId) && !unsaved.get(noteId).postponed.isEmpty();
+  }
+
+  /**
+   * Call this before any save of the note, which makes the delayed one needless.
+   *
+   * @return must be run if that save has succeeded
+   */
+  synchronized Runnable saveBegins(String noteId) {
+    Unsaved note = unsaved.get(noteId);
+    long changes = note == null ? 0 : note.changes;
+    return note == null ? () -> {} : () -> settled(noteId, note, changes, true);
+  }
+
+  /** The changes up to this number are saved, or are lost with the note. */
+  private void settled(String noteId, Unsaved note, long changes, boolean saved) {
+    synchronized (this) {
+      note.pauseTicks = 0;
+      note.ticksLeft = 0;
+      if (note.changes == changes) {
+        unsaved.remove(noteId, note);
+      }
+    }
+    endPostponed(note, changes, saved);
+  }
+
+  private void endPostponed(Unsaved note, long changes, boolean kept) {
+    List<CompletableFuture<Boolean>> ends;
+    synchronized (this) {
+      Map<Long, CompletableFuture<Boolean>> covered = note.postponed.headMap(changes, true);
+      ends = new ArrayList<>(covered.values());
+      covered.clear();
+    }
+    ends.forEach(end -> end.complete(kept));
   }
 
   /** True while the note in memory has changes that the storage may lack. */
@@ -126,25 +216,35 @@ public final class DelayedSaves implements AutoCloseable {
   private void attempt(String noteId, Unsaved note) {
     if (owners.keeps(noteId) && !owners.owns(noteId)) {
       // The lease has lapsed, or the note is being read again.
+      if (hasPostponed(noteId)) {
+        failed(noteId, note, new IOException("this server has lost its connection to the cluster"));
+      }
       return;
     }
     try {
       flush(noteId);
     } catch (IOException | RuntimeException | Error e) {
-      boolean first;
-      Consumer<String> author;
-      synchronized (this) {
-        first = note.pauseTicks == 0;
-        author = note.author;
-        note.pauseTicks =
-            first ? FIRST_PAUSE_TICKS : Math.min(MAX_PAUSE_TICKS, 2 * note.pauseTicks);
-        note.ticksLeft = note.pauseTicks;
-      }
-      if (first && isOpen(noteId)) {
-        LOGGER.warn("Changes not saved, retrying note={}", noteId, e);
-        author.accept(sentence(e));
-      }
+      failed(noteId, note, e);
     }
+  }
+
+  private void failed(String noteId, Unsaved note, Throwable failure) {
+    boolean first;
+    Consumer<String> author;
+    long changes;
+    synchronized (this) {
+      first = note.pauseTicks == 0;
+      author = note.author;
+      changes = note.changes;
+      note.pauseTicks = first ? FIRST_PAUSE_TICKS : Math.min(MAX_PAUSE_TICKS, 2 * note.pauseTicks);
+      note.ticksLeft = note.pauseTicks;
+    }
+    boolean open = isOpen(noteId);
+    if (first && open) {
+      LOGGER.warn("Changes not saved, retrying note={}", noteId, failure);
+      author.accept(sentence(failure));
+    }
+    endPostponed(note, changes, open);
   }
 
   static String sentence(Throwable failure) {
@@ -166,16 +266,11 @@ public final class DelayedSaves implements AutoCloseable {
         }
         changes = note.changes;
       }
-      if (isOpen(noteId)) {
+      boolean open = isOpen(noteId);
+      if (open) {
         save(noteId);
       }
-      synchronized (this) {
-        note.pauseTicks = 0;
-        note.ticksLeft = 0;
-        if (note.changes == changes) {
-          unsaved.remove(noteId);
-        }
-      }
+      settled(noteId, note, changes, open);
     }
   }
 

@@ -18,6 +18,9 @@ public interface RunControl {
    */
   void sends(String started, boolean first, RunningProcess process, String mark) throws IOException;
 
+  /** The log index of the last change of the run by this server. */
+  long version();
+
   /** Reports that the process is executing the paragraph that this server recovers. */
   void arrived();
 

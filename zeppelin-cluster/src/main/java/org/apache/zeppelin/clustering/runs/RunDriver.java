@@ -5,7 +5,9 @@ package org.apache.zeppelin.clustering.runs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -112,7 +114,7 @@ final class RunDriver implements RunControl {
     if (first) {
       commands.add(RunEntries.set(noteId, plan));
     }
-    Result result = commit(commands);
+    Result result = Blocking.await(metadata.commit(fenced(commands)));
     if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
       throw new MetadataException(result.getMessage());
     }
@@ -337,8 +339,12 @@ final class RunDriver implements RunControl {
     state.mark = mark.isEmpty() ? null : mark;
     state.certain = first;
     if (process != null) {
-      state.epochs.put(process.interpreterGroupId(), process.epoch());
+      Long used = state.epochs.put(process.interpreterGroupId(), process.epoch());
       state.managers.put(process.interpreterGroupId(), process.managerSession());
+      if (!Objects.equals(used, process.epoch())) {
+        // Other servers learn of a save later, but must know at once which processes a run uses.
+        local.saveResultWith(List.of());
+      }
     }
     if (!commitState()) {
       throw new IOException("The paragraph was not run: another server continues the run");
@@ -389,7 +395,14 @@ final class RunDriver implements RunControl {
   private boolean change(Supplier<List<Command>> commands) {
     while (!left()) {
       try {
-        Result result = commit(commands.get());
+        List<Command> request = fenced(commands.get());
+        // The run must not move on before the result is saved.
+        OptionalLong withResult = local.saveResultWith(request);
+        if (withResult.isPresent()) {
+          version = withResult.getAsLong();
+          return true;
+        }
+        Result result = Blocking.await(metadata.commit(request));
         if (result.getCode() == ResultCode.OK) {
           version = result.getIndex();
           return true;
@@ -412,14 +425,14 @@ final class RunDriver implements RunControl {
     return false;
   }
 
-  private Result commit(List<Command> commands) {
+  private List<Command> fenced(List<Command> commands) {
     List<Command> fenced = new ArrayList<>(commands);
     fenced.add(0, EntryCommands.requireSession(session));
-    return Blocking.await(metadata.commit(fenced));
+    return fenced;
   }
 
-  /** The log index of the last change by this driver. */
-  synchronized long version() {
+  @Override
+  public synchronized long version() {
     return version;
   }
 

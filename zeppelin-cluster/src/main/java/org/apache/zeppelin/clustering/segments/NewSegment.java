@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A segment that is not stored yet. It saves one text of a note. Immutable. */
 public final class NewSegment {
@@ -56,6 +57,11 @@ public final class NewSegment {
 
   public SegmentRef ref() {
     return ref;
+  }
+
+  /** The older segments that the text also needs. */
+  public List<SegmentRef> older() {
+    return text.segments().stream().skip(1).map(StoredSegment::ref).collect(Collectors.toList());
   }
 
   /** The bytes of the file. The caller must not change them. */

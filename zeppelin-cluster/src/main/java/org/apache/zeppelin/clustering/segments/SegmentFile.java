@@ -40,8 +40,10 @@ final class SegmentFile implements Closeable {
   private final long[] starts;
 
   private final MessageDigest digest = Sha256.digest();
-  private final Inflater inflater = new Inflater(true);
-  private final byte[] compressed = new byte[StoredChunk.MAX_LENGTH];
+
+  // Null until a compressed chunk is read. Most readers need only the manifest.
+  private Inflater inflater;
+  private byte[] compressed;
 
   /**
    * @throws DamagedSegmentException if the file has not the content of the segment
@@ -149,6 +151,10 @@ final class SegmentFile implements Closeable {
 
   private void copy(StoredChunk chunk, byte[] into, int at) throws DamagedSegmentException {
     if (chunk.compressed()) {
+      if (inflater == null) {
+        inflater = new Inflater(true);
+        compressed = new byte[StoredChunk.MAX_LENGTH];
+      }
       read(compressed, 0, chunk.storedLength());
       inflater.reset();
       inflater.setInput(compressed, 0, chunk.storedLength());
@@ -166,7 +172,9 @@ final class SegmentFile implements Closeable {
 
   @Override
   public void close() throws IOException {
-    inflater.end();
+    if (inflater != null) {
+      inflater.end();
+    }
     file.close();
   }
 }

@@ -7,9 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.files.PrivateFiles;
 
 /**
  * Writes one segment to the disk. {@link #close} deletes the data unless {@link #finish} has
@@ -19,6 +20,9 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
  * stored.
  */
 public final class SegmentWriter implements Closeable {
+
+  /** Makes the names of unfinished files unique. A store deletes those of earlier processes. */
+  private static final AtomicLong FILES = new AtomicLong();
 
   private final SegmentStore store;
   private final String noteId;
@@ -49,9 +53,8 @@ public final class SegmentWriter implements Closeable {
     this.disk = disk;
     reserve.expect(segment.length());
     try {
-      // Files that this method creates can be read only by the current user.
-      file = Files.createTempFile(directory, noteId + "-" + segment + "-", "");
-      channel = FileChannel.open(file, StandardOpenOption.WRITE);
+      file = directory.resolve(noteId + "-" + segment + "-" + FILES.incrementAndGet());
+      channel = PrivateFiles.create(file);
     } catch (IOException | RuntimeException e) {
       reserve.written(segment.length());
       throw e;
@@ -120,7 +123,10 @@ public final class SegmentWriter implements Closeable {
     try {
       channel.close();
     } finally {
-      Files.deleteIfExists(file);
+      // Files reports a missing file by an exception, which would be thrown in each save.
+      if (file.toFile().exists()) {
+        Files.deleteIfExists(file);
+      }
     }
   }
 }

@@ -38,6 +38,7 @@ final class NoteCommitter {
   private final Metadata metadata;
   private final SegmentReplication replication;
   private final NoteTextCache recent;
+  private final ExtraCommands extra = new ExtraCommands();
 
   /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
@@ -54,6 +55,10 @@ final class NoteCommitter {
     this.metadata = metadata;
     this.replication = replication;
     this.recent = recent;
+  }
+
+  ExtraCommands extra() {
+    return extra;
   }
 
   /** Returns the id of the next segment. */
@@ -131,7 +136,7 @@ final class NoteCommitter {
     List<Command> commands = new ArrayList<>(save.commands());
     commands.addAll(with);
     doubtful.add(noteId);
-    Result result = Blocking.await(metadata.commit(commands));
+    Result result = extra.commit(metadata, noteId, commands);
     save.committed(result);
     if (result.getCode() == ResultCode.OK || save.step() == NoteSave.Step.NOT_OWNER) {
       // Earlier requests require another version of the pointer, or a claim that has ended.

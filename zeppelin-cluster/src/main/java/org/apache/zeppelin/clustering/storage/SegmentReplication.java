@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -158,7 +159,9 @@ final class SegmentReplication implements AutoCloseable {
           return delete(noteId, segment);
         }
         // This server counts only if it also has the older segments, like the others.
-        transfer.fetch(noteId, segment.ref());
+        for (SegmentRef older : segment.older()) {
+          transfer.fetchOne(noteId, older);
+        }
       } else {
         transfer.send(server, noteId, segment);
       }

@@ -58,6 +58,11 @@ public final class Timeline implements MetadataListener {
   }
 
   @Override
+  public boolean needsSaves() {
+    return false;
+  }
+
+  @Override
   public synchronized void completed(long index) {
     if (step == null) {
       return;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -32,11 +33,17 @@ final class AccessGateway implements ClusterAccess {
   private final ZeppelinPermissions permissions;
   private final ZeppelinCredentials credentials = new ZeppelinCredentials();
   private final Supplier<ClusterMember> joined;
+  private final BooleanSupplier noCredentialsNeeded;
 
   /**
    * @param joined waits until this server has joined the cluster
+   * @param noCredentialsNeeded see {@link ParagraphRuns#needsNoCredentialsNow}
    */
-  AccessGateway(ZeppelinRelease zeppelin, Supplier<ClusterMember> joined) {
+  AccessGateway(
+      ZeppelinRelease zeppelin,
+      Supplier<ClusterMember> joined,
+      BooleanSupplier noCredentialsNeeded) {
+    this.noCredentialsNeeded = noCredentialsNeeded;
     this.permissions = new ZeppelinPermissions(zeppelin);
     this.joined = joined;
   }
@@ -179,7 +186,11 @@ final class AccessGateway implements ClusterAccess {
   @Override
   public UserCredentials credentials(String user) throws IOException {
     CredentialGateway gateway = credentialGateway();
-    return gateway == null ? null : gateway.get(user);
+    if (gateway == null) {
+      return null;
+    }
+    // Not empty ones: paragraphs that run at the same time can share the object that gets them.
+    return noCredentialsNeeded.getAsBoolean() ? gateway.at(user, 0) : gateway.get(user);
   }
 
   @Override

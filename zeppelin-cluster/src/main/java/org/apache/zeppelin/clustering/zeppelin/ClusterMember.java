@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.notes.BackupSaves;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
@@ -80,6 +81,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final OpenNotes openNotes;
   private final DelayedSaves delayedSaves;
   private final RequestSaves saves;
+  private final PostponedSaves postponedSaves;
   private final BackupSaves backupSaves;
   private final MemberAccess access;
   private final ScheduledNotes cron;
@@ -193,6 +195,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.delayedSaves =
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
+    this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
     this.saves =
         new RequestSaves(
             openNotes.owners(),
@@ -236,6 +239,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights(), tree.shared(), known, zeppelin),
             subscriptions,
             saves,
+            postponedSaves,
             gateways.audit().messages(),
             socket -> {
               interpreters.live().opened(socket);
@@ -449,6 +453,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public RequestSaves saves() {
     return saves;
+  }
+
+  @Override
+  public PostponedSaves postponedSaves() {
+    return postponedSaves;
   }
 
   BackupSaves backupSaves() {

@@ -30,6 +30,7 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
@@ -123,6 +124,14 @@ public final class ClusterModule implements Cluster {
       gateways.logins().messageHandled();
     }
     return own;
+  }
+
+  @Override
+  public boolean holds(Object socket, String text) {
+    return joined
+        .present()
+        .filter(member -> member.browsers().holds((NotebookSocket) socket, text))
+        .isPresent();
   }
 
   @Override
@@ -236,6 +245,17 @@ public final class ClusterModule implements Cluster {
   @Override
   public void searchMade(SearchService made) {
     gateways.searchIndex().set(made);
+  }
+
+  @Override
+  public void index(SearchService index, String noteId, String noteName, Paragraph paragraph)
+      throws IOException {
+    gateways.indexWrites().update(index, noteId, noteName, paragraph);
+  }
+
+  @Override
+  public void searches() {
+    gateways.indexWrites().commit();
   }
 
   @Override

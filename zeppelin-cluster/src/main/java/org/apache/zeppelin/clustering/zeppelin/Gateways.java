@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -13,6 +15,7 @@ import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.CredentialsFile;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
@@ -35,6 +38,7 @@ import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteFinder;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
+import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.ZeppelinHelium;
@@ -51,6 +55,7 @@ import org.apache.zeppelin.socket.NotebookSocket;
 final class Gateways implements AutoCloseable {
 
   private static final long NOTE_LIST_PAUSE_MILLIS = 1_000;
+  private static final long INDEX_COMMIT_MILLIS = 2_000;
 
   /** Shorter than the usual timeout of a proxy, 60 s. */
   private static final long RESTART_WAIT_MILLIS = 20_000;
@@ -65,6 +70,12 @@ final class Gateways implements AutoCloseable {
   private final ProcessGateway processes;
   private final QuartzJobs jobs = new QuartzJobs();
   private final AtomicReference<SearchService> searchIndex = new AtomicReference<>();
+  private final IndexWrites indexWrites =
+      new IndexWrites(
+          CompletableFuture.delayedExecutor(
+              INDEX_COMMIT_MILLIS,
+              TimeUnit.MILLISECONDS,
+              DaemonThreads.cached("cluster-index-commit")));
   private final OwnNotes own;
   private final NoteFinder finder;
   private final NoteGateway notes;
@@ -95,7 +106,7 @@ final class Gateways implements AutoCloseable {
             zeppelin, this::changesTree, this::catchUp, System::nanoTime, NOTE_LIST_PAUSE_MILLIS);
     this.own = new OwnNotes(services, zeppelin, kept, joined::await);
     this.notes = new NoteGateway(finder, kept, joined, own);
-    this.access = new AccessGateway(zeppelin, joined::await);
+    this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
     this.rights =
         new NoteRights(
             !settings.zeppelin().getShiroPath().isBlank(), access, access.permissions()::service);
@@ -260,6 +271,10 @@ final class Gateways implements AutoCloseable {
   }
 
   /** Zeppelin's search index; null until Zeppelin has created it. */
+  IndexWrites indexWrites() {
+    return indexWrites;
+  }
+
   AtomicReference<SearchService> searchIndex() {
     return searchIndex;
   }

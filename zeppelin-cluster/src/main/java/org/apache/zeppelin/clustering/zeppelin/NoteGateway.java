@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteFinder;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
@@ -84,6 +85,7 @@ final class NoteGateway implements ClusterNotes {
     }
     joined.await().saves().saveBegins(note.getId(), () -> NoteState.of(note));
     joined.await().tree().saves().begin(note, subject);
+    joined.await().postponedSaves().saveBegins(note.getId());
     own.saveBegins(note);
     return true;
   }
@@ -91,14 +93,24 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public void saveEnds(Note note, boolean completed) throws IOException {
     MemberTree tree = joined.await().tree();
+    PostponedSaves postponed = joined.await().postponedSaves();
+    boolean written = false;
     try {
-      own.saveEnds(note, completed);
+      // Zeppelin sends a personalised paragraph also to the other pages of its user.
+      boolean later =
+          completed
+              && own.enabled()
+              && !note.isPersonalizedMode()
+              && postponed.postpones(note.getId());
+      own.saveEnds(note, completed && !later);
+      written = completed && !later;
       if (completed) {
         tree.local().saved(note.getId());
         joined.await().saves().saveSucceeded(note.getId());
       }
     } finally {
       tree.saves().end(note);
+      postponed.saveEnds(written);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
@@ -24,6 +25,8 @@ import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
+import org.apache.zeppelin.interpreter.Constants;
+import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -38,6 +41,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.apache.zeppelin.user.UserCredentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +52,12 @@ final class ParagraphRuns implements ClusterRuns {
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphRuns.class);
   private static final String NOT_RUN =
       "the paragraph was not run. Reload the page, then run the paragraph again";
+
+  /** Interpreters that execute no code and connect to nothing. */
+  private static final Set<String> ONLY_DISPLAY =
+      Set.of(
+          "org.apache.zeppelin.markdown.Markdown",
+          "org.apache.zeppelin.angular.AngularInterpreter");
 
   private final CurrentParagraph paragraph;
   private final RecoveringRead kept;
@@ -118,6 +128,8 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public void begins(Paragraph running) {
     paragraph.begin(running);
+    // In case the last paragraph of this thread has ended without a save.
+    member.get().postponedSaves().forbid();
   }
 
   @Override
@@ -146,7 +158,11 @@ final class ParagraphRuns implements ClusterRuns {
     member.get().warming().runs(paragraph.running(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
-      member.get().noteRuns().sends(paragraph.running(), paragraph.process().orElse(null));
+      member
+          .get()
+          .noteRuns()
+          .sends(paragraph.running(), paragraph.process().orElse(null))
+          .ifPresent(index -> setCredentials(context.getAuthenticationInfo(), index));
     } catch (InterpreterException | RuntimeException e) {
       if (reached) {
         member.get().interpreters().provider().ran();
@@ -154,6 +170,41 @@ final class ParagraphRuns implements ClusterRuns {
       throw e;
     }
     return reached;
+  }
+
+  /**
+   * True if Zeppelin needs no fresh credentials for the calling thread's paragraph: it cannot
+   * use any, or it gets them in {@link #reaches}. The commit of its run then takes the place of a
+   * read through the leader.
+   */
+  boolean needsNoCredentialsNow() {
+    Paragraph running = paragraph.running();
+    Interpreter interpreter = running == null ? null : running.getInterpreter();
+    if (interpreter == null) {
+      return false;
+    }
+    String injects =
+        running
+            .getLocalProperties()
+            .getOrDefault(
+                Constants.INJECT_CREDENTIALS,
+                interpreter.getProperty(Constants.INJECT_CREDENTIALS));
+    return !Boolean.parseBoolean(injects)
+        && (ONLY_DISPLAY.contains(interpreter.getClassName())
+            || member.get().noteRuns().commitsFor(running));
+  }
+
+  private void setCredentials(AuthenticationInfo user, long index) {
+    if (user == null) {
+      return;
+    }
+    try {
+      user.setUserCredentials(member.get().access().credentials().at(user.getUser(), index));
+    } catch (IOException e) {
+      // As Zeppelin does.
+      LOGGER.warn("Paragraph runs without credentials user={}", user.getUser(), e);
+      user.setUserCredentials(new UserCredentials());
+    }
   }
 
   /**

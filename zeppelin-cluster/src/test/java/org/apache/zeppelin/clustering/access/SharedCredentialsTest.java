@@ -20,6 +20,10 @@ import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.junit.After;
 import org.junit.Before;
@@ -114,6 +118,19 @@ public class SharedCredentialsTest {
       }
     }
     assertEquals(Map.of(), shared.get(1).of("bob"));
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aCommitTakesThePlaceOfARead() throws Exception {
+    TestNodes.start(nodes);
+    for (int round = 0; round < 30; round++) {
+      put(round % 3, "ann", "db", "v" + round);
+      int reader = (round + 1) % 3;
+      List<Command> any = List.of(EntryCommands.remove(Keys.note("n")));
+      long index = Blocking.await(nodes.get(reader).metadata.commit(any)).getIndex();
+      assertEquals(Map.of("db", "v" + round), shared.get(reader).at("ann", index));
+    }
   }
 
   @Test

@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.hooks;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.Assert.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -75,12 +77,17 @@ public class SendHooksTest {
 
     Weaving weaving = new Weaving(ClassFileLocator.ForClassLoader.of(getClass().getClassLoader()));
     Optional<byte[]> woven = weaving.weave(TYPE, connection());
-    PresentCluster present = new PresentCluster(mock(Cluster.class));
+    Cluster cluster = mock(Cluster.class);
+    when(cluster.holds(any(), eq("held"))).thenReturn(true);
+    PresentCluster present = new PresentCluster(cluster);
     try {
+      send(woven.orElseThrow(), "held");
       send(woven.orElseThrow(), "with hooks");
     } finally {
       present.close();
     }
+    verify(later, never()).sendText("held");
+    verify(waiting, never()).sendText("held");
     verify(later).sendText("with hooks");
     verify(waiting, never()).sendText("with hooks");
     send(woven.get(), "without a cluster");
@@ -88,7 +95,7 @@ public class SendHooksTest {
   }
 
   @Test
-  public void sendIsNotWovenInReleasesWhereItDoesNotBlock() {
+  public void sendIsNotReplacedInReleasesWhereItDoesNotBlock() {
     List<String> advice =
         Weaving.hooksOf(TypeDescription.ForLoadedType.of(NotebookSocket.class)).stream()
             .flatMap(
@@ -99,6 +106,6 @@ public class SendHooksTest {
                         .stream()
                         .map(method -> hook.adviceType()))
             .collect(Collectors.toList());
-    assertEquals(List.of(), advice);
+    assertEquals(List.of(SocketHooks.Held.class.getName()), advice);
   }
 }

@@ -22,7 +22,7 @@ public class AccessGatewayTest {
   private final ClusterTree tree = mock(ClusterTree.class);
   private final Permissions permissions = mock(Permissions.class);
   private final AccessGateway gateway =
-      new AccessGateway(mock(ZeppelinRelease.class), () -> member);
+      new AccessGateway(mock(ZeppelinRelease.class), () -> member, () -> false);
 
   /** A server that still lists the notes would make them public. */
   @Test

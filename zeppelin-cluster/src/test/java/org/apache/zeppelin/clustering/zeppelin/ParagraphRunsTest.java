@@ -22,6 +22,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
@@ -83,6 +84,24 @@ public class ParagraphRunsTest {
     verify(owners).requireOwned(eq(NOTE), any());
     verify(member.cron()).begins(context);
     verify(member.interpreters().provider()).running(null, context);
+  }
+
+  @Test
+  public void credentialsAreReadUnlessTheyAreUselessOrFollowWithACommit() {
+    assertFalse("no paragraph", runs.needsNoCredentialsNow());
+    begin();
+    Paragraph running = paragraph.running();
+    Interpreter interpreter = mock(Interpreter.class);
+    when(running.getInterpreter()).thenReturn(interpreter);
+    when(interpreter.getClassName()).thenReturn("org.apache.zeppelin.markdown.Markdown");
+    assertTrue(runs.needsNoCredentialsNow());
+    when(interpreter.getClassName()).thenReturn("org.apache.zeppelin.jdbc.JDBCInterpreter");
+    assertFalse(runs.needsNoCredentialsNow());
+
+    when(member.noteRuns().commitsFor(running)).thenReturn(true);
+    assertTrue(runs.needsNoCredentialsNow());
+    when(interpreter.getProperty("injectCredentials")).thenReturn("true");
+    assertFalse("Zeppelin puts them into the code before the commit", runs.needsNoCredentialsNow());
   }
 
   @Test

@@ -23,6 +23,7 @@ final class SampleCommand {
     BOUND("NAME"),
     CLEAR(),
     CONFIGURATION("NAME"),
+    CREDENTIAL("ENTITY"),
     ECHO("TEXT"),
     EXIT("CODE"),
     GET("NAME"),

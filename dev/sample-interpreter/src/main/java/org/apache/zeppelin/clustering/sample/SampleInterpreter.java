@@ -163,6 +163,13 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case CONFIGURATION:
           return print(configuration(command.text(0)));
+        case CREDENTIAL:
+          return print(
+              context
+                  .getAuthenticationInfo()
+                  .getUserCredentials()
+                  .getUsernamePassword(command.text(0))
+                  .getUsername());
         case ECHO:
           return print(command.text(0));
         case EXIT:

@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.SharedThread;
 
 /**
  * Holds the newest state that this server has applied, and passes it on to watches and to readers
@@ -21,8 +23,15 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
  */
 final class AppliedState {
 
+  /** How long a listener that blocks can delay the others. */
+  private static final long SHARED_MILLIS = 30;
+
   private final Executor callbacks;
   private final ExecutorService watching = DaemonThreads.cached("metadata-watch");
+  private final Executor telling =
+      new SharedThread(
+          watching,
+          CompletableFuture.delayedExecutor(SHARED_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
   private final List<WatchQueue> watches = new ArrayList<>();
   private final TreeMap<Long, List<CompletableFuture<MetadataState>>> waiters = new TreeMap<>();
   private volatile MetadataState state = MetadataState.empty();
@@ -81,7 +90,7 @@ final class AppliedState {
     if (closed) {
       throw new MetadataException("The metadata is closed and cannot be watched");
     }
-    WatchQueue watch = new WatchQueue(listener, state, watching, this::remove);
+    WatchQueue watch = new WatchQueue(listener, state, telling, this::remove);
     watches.add(watch);
     return watch;
   }

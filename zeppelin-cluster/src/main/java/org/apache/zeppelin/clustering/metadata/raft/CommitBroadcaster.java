@@ -2,10 +2,14 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -33,12 +37,18 @@ final class CommitBroadcaster {
    */
   private static final int MAX_TRIES = 590;
 
+  private static final long SAVES_MILLIS = 100;
+
   private final ScheduledExecutorService clock;
   private final BooleanSupplier leads;
   private final Supplier<? extends Collection<String>> others;
   private final Predicate<String> tell;
   private final long pauseMillis;
   private final AtomicReference<State> state = new AtomicReference<>(State.QUIET);
+  private final AtomicBoolean savesWait = new AtomicBoolean();
+
+  /** The servers that the next broadcast is for. */
+  private final Set<String> due = ConcurrentHashMap.newKeySet();
 
   /**
    * Servers that did not have the entry yet. Like {@code tries}, used by the timer's thread only.
@@ -76,9 +86,36 @@ final class CommitBroadcaster {
 
   /** Called after each commit. Does not block. */
   void committed() {
+    if (leads.getAsBoolean()) {
+      broadcast(others.get());
+    }
+  }
+
+  /**
+   * Like {@link #committed}, for a {@link SaveEntry}. Only the owners of its notes are told at
+   * once, because an owner of an earlier release reads its note without waiting for its last save.
+   * The others share a later broadcast, or request the index: see {@link CommitIndexRequest}.
+   */
+  void saved(Set<String> owners) {
     if (!leads.getAsBoolean()) {
       return;
     }
+    broadcast(others.get().stream().filter(owners::contains).collect(Collectors.toList()));
+    if (!savesWait.getAndSet(true)) {
+      later(
+          () -> {
+            savesWait.set(false);
+            committed();
+          },
+          SAVES_MILLIS);
+    }
+  }
+
+  private void broadcast(Collection<String> servers) {
+    if (servers.isEmpty()) {
+      return;
+    }
+    due.addAll(servers);
     State before = state.getAndUpdate(now -> now == State.QUIET ? State.TOLD : State.BEHIND);
     if (before == State.QUIET) {
       later(this::tellAll, 0);
@@ -95,7 +132,9 @@ final class CommitBroadcaster {
 
   private void tellAll() {
     tries = 0;
-    late = others.get();
+    Set<String> servers = new LinkedHashSet<>(late);
+    others.get().stream().filter(due::remove).forEach(servers::add);
+    late = servers;
     tellTheLate();
   }
 

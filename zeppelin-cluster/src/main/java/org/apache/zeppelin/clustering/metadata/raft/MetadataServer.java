@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -354,6 +355,14 @@ public final class MetadataServer implements AutoCloseable {
     @Override
     public void applied() {
       news.committed();
+    }
+
+    @Override
+    public void applied(ApplyResult entry) {
+      if (node.leadingTerm() != LeaderRole.NOT_LEADING) {
+        SaveEntry.owners(entry.changes(), entry.state())
+            .ifPresentOrElse(news::saved, news::committed);
+      }
     }
 
     @Override

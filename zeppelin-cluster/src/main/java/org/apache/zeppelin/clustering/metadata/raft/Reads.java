@@ -26,11 +26,13 @@ final class Reads {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
 
-  /** About one round trip, and short compared with a heartbeat interval of Ratis. */
-  private static final long NUDGE_MILLIS = 1;
+  /**
+   * About one round trip of busy servers, and short compared with a heartbeat interval of Ratis.
+   */
+  private static final long NUDGE_MILLIS = 4;
 
-  /** A few times what a voter needs to answer. After this time the other voters are asked, too. */
-  private static final long OTHERS_MILLIS = 3;
+  /** More than a busy voter needs to answer. After this time the other voters are asked, too. */
+  private static final long OTHERS_MILLIS = 15;
 
   /**
    * How long queries that are not urgent are collected, which limits them to five rounds a second.

@@ -59,6 +59,11 @@ final class ReplicatedMachine extends BaseStateMachine {
     /** More log entries were applied. */
     void applied();
 
+    /** In place of {@link #applied()}, for an entry with requests. */
+    default void applied(ApplyResult entry) {
+      applied();
+    }
+
     /**
      * The cluster has agreed on a format, which this server may not understand. Called before the
      * first state with this format is published, and for each snapshot that is loaded. May write a
@@ -194,7 +199,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       ApplyResult applied = apply(entry);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       appliedState.publish(applied.state(), applied.changes());
-      notices.applied();
+      notices.applied(applied);
       byte[] results = Codec.encode(new Results(applied.results()));
       return CompletableFuture.completedFuture(
           Message.valueOf(UnsafeByteOperations.unsafeWrap(results)));

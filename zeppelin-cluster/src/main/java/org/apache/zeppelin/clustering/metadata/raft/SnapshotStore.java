@@ -54,6 +54,27 @@ final class SnapshotStore {
 
   /** Ratis calls the cleanup on the thread that applies the log, which must not access the disk. */
   private static final class Storage extends SimpleStateMachineStorage {
+    /** Until the first snapshot, Ratis would list the directory before each message. */
+    private volatile boolean none;
+
+    @Override
+    public SingleFileSnapshotInfo getLatestSnapshot() {
+      return none ? null : super.getLatestSnapshot();
+    }
+
+    @Override
+    public synchronized SingleFileSnapshotInfo loadLatestSnapshot() {
+      SingleFileSnapshotInfo latest = super.loadLatestSnapshot();
+      none = latest == null;
+      return latest;
+    }
+
+    @Override
+    public synchronized SingleFileSnapshotInfo updateLatestSnapshot(SingleFileSnapshotInfo info) {
+      none = false;
+      return super.updateLatestSnapshot(info);
+    }
+
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {}
 

@@ -50,7 +50,7 @@ final class WatchQueue implements Watch {
     this.start = start;
     this.threads = threads;
     this.onClose = onClose;
-    this.followsSaves = implementsCompleted(listener);
+    this.followsSaves = implementsCompleted(listener) && listener.needsSaves();
   }
 
   private static boolean implementsCompleted(MetadataListener listener) {

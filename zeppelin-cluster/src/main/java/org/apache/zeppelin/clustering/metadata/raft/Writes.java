@@ -31,25 +31,39 @@ import org.apache.zeppelin.clustering.threads.SafeCall;
  */
 final class Writes {
 
-  /** One message that the leader processes, and one in transfer. */
-  private static final int UNDER_WAY = 2;
+  /** A message costs the servers much more than a further write in it. */
+  private static final int UNDER_WAY = 1;
 
   /** Many writes of usual length, and no more than the smallest limit for a single write. */
   private static final int MESSAGE_BYTES = 64 * 1024;
 
-  /** Some commits. After this time a write does not wait for other messages, which may be lost. */
-  private static final long WAIT_MILLIS = 5;
+  /**
+   * A commit on busy servers. After this time a write does not wait for other messages, which may
+   * be lost.
+   */
+  private static final long WAIT_MILLIS = 25;
 
   private final MetadataSettings settings;
   private final LeaderRouter router;
   private final ScheduledExecutorService clock;
   private final RequestIds requestIds = new RequestIds(UUID.randomUUID().toString());
-  private final WriteBatcher outbox =
-      new WriteBatcher(UNDER_WAY, RequestGroup.MAX_REQUESTS, MESSAGE_BYTES);
+  private final WriteBatcher outbox;
   private boolean timer;
   private boolean closed;
 
   Writes(MetadataSettings settings, LeaderRouter router, ScheduledExecutorService clock) {
+    this(settings, router, clock, UNDER_WAY);
+  }
+
+  /**
+   * @param underWay messages in flight before further writes wait
+   */
+  Writes(
+      MetadataSettings settings,
+      LeaderRouter router,
+      ScheduledExecutorService clock,
+      int underWay) {
+    this.outbox = new WriteBatcher(underWay, RequestGroup.MAX_REQUESTS, MESSAGE_BYTES);
     this.settings = settings;
     this.router = router;
     this.clock = clock;

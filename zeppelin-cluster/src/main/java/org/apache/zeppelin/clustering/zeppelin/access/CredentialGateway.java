@@ -38,6 +38,11 @@ public final class CredentialGateway {
     return credentials;
   }
 
+  /** The credentials for a run, as of this log index or a later one. */
+  public UserCredentials at(String user, long index) throws IOException {
+    return CredentialJson.credentials(named(user) ? shared.at(user, index) : Map.of());
+  }
+
   public void put(String user, UserCredentials credentials) throws IOException {
     Map<String, String> edited = CredentialJson.stored(credentials);
     Map<String, String> copied = given.get(credentials);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -40,6 +42,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
+  private final HeldMessages held = new HeldMessages();
 
   /** Closed connections. Their last message may still be in progress. */
   private final Set<NotebookSocket> ended =
@@ -169,6 +172,16 @@ public final class Browsers implements RemoteBrowser.Factory {
         connections(noteId).stream()
             .filter(socket -> browsers.containsKey(socket) || isRemote(socket))
             .count();
+  }
+
+  /** See {@link PostponedSaves.Pages}. */
+  public void hold(String noteId, CompletableFuture<Boolean> until) {
+    connections(noteId).forEach(socket -> held.hold(socket, until));
+  }
+
+  /** Called before each message to a browser. Returns true if it is sent later. */
+  public boolean holds(NotebookSocket socket, String text) {
+    return held.holds(socket, text);
   }
 
   private List<NotebookSocket> connections(String noteId) {

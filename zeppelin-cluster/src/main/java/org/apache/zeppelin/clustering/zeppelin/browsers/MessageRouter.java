@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.BrowserCall;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.UserRequests;
 import org.apache.zeppelin.clustering.web.JsonDepth;
@@ -38,6 +39,7 @@ public final class MessageRouter {
   private final MessageGate gate;
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
+  private final PostponedSaves postponed;
   private final MessageAudit audit;
   private final Consumer<NotebookSocket> opened;
 
@@ -54,6 +56,7 @@ public final class MessageRouter {
       MessageGate gate,
       Subscriptions subscriptions,
       RequestSaves saves,
+      PostponedSaves postponed,
       MessageAudit audit,
       Consumer<NotebookSocket> opened) {
     this.configuration = configuration;
@@ -63,6 +66,7 @@ public final class MessageRouter {
     this.gate = gate;
     this.subscriptions = subscriptions;
     this.saves = saves;
+    this.postponed = postponed;
     this.audit = audit;
     this.opened = opened;
   }
@@ -174,6 +178,9 @@ public final class MessageRouter {
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
+      if (operation.name().equals("RUN_PARAGRAPH")) {
+        postponed.allow(noteId, author(message.socket));
+      }
       return Optional.of(admitted);
     } catch (NotPermittedException e) {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
@@ -241,6 +248,7 @@ public final class MessageRouter {
 
   /** Called when Zeppelin has handled the message that {@link #received} returned. */
   public void handled(NotebookSocket socket, String text) {
+    postponed.forbid();
     try {
       save(socket);
     } finally {
@@ -263,12 +271,16 @@ public final class MessageRouter {
       return;
     }
     try {
-      saves.complete(sentence -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
+      saves.complete(author(socket));
     } catch (IOException e) {
       // The save is repeated later.
       audit.outcome(Outcome.UNKNOWN);
       refuse(socket, e);
     }
+  }
+
+  private static Consumer<String> author(NotebookSocket socket) {
+    return sentence -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
   }
 
   private void release(NotebookSocket socket, String text) {

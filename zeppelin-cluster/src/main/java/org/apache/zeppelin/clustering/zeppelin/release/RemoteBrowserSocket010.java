@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.hooks.Cluster;
+import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -30,7 +32,11 @@ final class RemoteBrowserSocket010 extends NotebookSocket {
 
   @Override
   public synchronized void send(String text) {
-    out.accept(text);
+    // The hook is in the overridden method.
+    Cluster cluster = ClusterHooks.cluster();
+    if (cluster == null || !cluster.holds(this, text)) {
+      out.accept(text);
+    }
   }
 
   @Override

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.ParagraphState;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -430,6 +432,11 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
+  public OptionalLong saveResultWith(List<Command> commands) {
+    return runs.savePostponed(note.getId(), commands);
+  }
+
+  @Override
   public void report(String paragraphId, String error) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
@@ -524,11 +531,17 @@ final class ZeppelinRun implements LocalRun {
       stoppedByUser = true;
     }
 
-    /** See {@link RunControl#sends}. */
-    void sends(RunningProcess process) throws IOException {
+    /** True unless a former owner has sent the paragraph, and has committed that. */
+    boolean commits() {
+      return !sentBefore;
+    }
+
+    /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
+    OptionalLong sends(RunningProcess process) throws IOException {
       try {
         mark = sentBefore ? "" : marks.next(process);
         control.sends(stamp(paragraph.getDateStarted()), first, process, mark);
+        return commits() ? OptionalLong.of(control.version()) : OptionalLong.empty();
       } catch (IOException e) {
         if (control.cancelled()) {
           QueuedRun.cancel(paragraph);
@@ -589,10 +602,19 @@ final class ZeppelinRun implements LocalRun {
       }
     }
 
-    private synchronized void pause() {
-      boolean before = returned;
-      long millis = before || recovers ? SOON_MILLIS : CHECK_MILLIS;
-      MonitorWait.until(this, () -> returned != before, millis, System::nanoTime);
+    private void pause() {
+      synchronized (this) {
+        if (!returned) {
+          long millis = recovers ? SOON_MILLIS : CHECK_MILLIS;
+          MonitorWait.until(this, () -> returned, millis, System::nanoTime);
+          return;
+        }
+      }
+      synchronized (paragraph) {
+        // The hook on the last status signals.
+        MonitorWait.until(
+            paragraph, () -> paragraph.getStatus().isCompleted(), SOON_MILLIS, System::nanoTime);
+      }
     }
   }
 }

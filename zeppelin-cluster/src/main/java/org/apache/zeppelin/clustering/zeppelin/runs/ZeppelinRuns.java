@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -25,9 +26,11 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -74,6 +77,8 @@ public final class ZeppelinRuns implements LocalRuns {
     DelayedSaves delayedSaves();
 
     RequestSaves saves();
+
+    PostponedSaves postponedSaves();
 
     Recovery recovery();
 
@@ -407,17 +412,22 @@ public final class ZeppelinRuns implements LocalRuns {
    * Called before the calling thread sends a paragraph.
    *
    * @param process null if the paragraph goes to no process
+   * @return the log index of the commit for a paragraph of a run; empty if there was none
    * @throws InterpreterException if the paragraph belongs to a run that must not send it
    */
-  public void sends(Paragraph paragraph, RunningProcess process) throws InterpreterException {
+  public OptionalLong sends(Paragraph paragraph, RunningProcess process)
+      throws InterpreterException {
     Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
     try {
-      if (execution.isPresent()) {
-        execution.get().sends(process);
-      }
+      return execution.isPresent() ? execution.get().sends(process) : OptionalLong.empty();
     } catch (IOException e) {
       throw new InterpreterException(e.getMessage(), e);
     }
+  }
+
+  /** True if {@link #sends} is going to commit something for the paragraph. */
+  public boolean commitsFor(Paragraph paragraph) {
+    return executionOf(paragraph).filter(ZeppelinRun.Execution::commits).isPresent();
   }
 
   /** The mark that the request for this paragraph must carry, after {@link #sends}. */
@@ -427,7 +437,31 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Called when the calling thread has the result of a paragraph. */
   public void returned(Paragraph paragraph) {
-    executionOf(paragraph).ifPresent(ZeppelinRun.Execution::returned);
+    Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
+    if (execution.isPresent()) {
+      // This thread saves the result next. The next commit of the run can include that.
+      member.postponedSaves().allow(paragraph.getNote().getId());
+      execution.get().returned();
+    }
+  }
+
+  /** See {@link LocalRun#saveResultWith}. */
+  OptionalLong savePostponed(String noteId, List<Command> commands) {
+    DelayedSaves saves = member.delayedSaves();
+    if (!saves.hasPostponed(noteId)) {
+      return OptionalLong.empty();
+    }
+    try {
+      return services
+          .storage()
+          .orElseThrow()
+          .extra()
+          .commitWith(noteId, commands, () -> saves.flush(noteId));
+    } catch (IOException | RuntimeException e) {
+      // As in Zeppelin, the run goes on. The save is repeated.
+      LOGGER.warn("Result of a paragraph not saved note={}", noteId, e);
+      return OptionalLong.empty();
+    }
   }
 
   /**

@@ -161,4 +161,18 @@ public class CommitBroadcasterTest {
     verify(clock).schedule(any(Runnable.class), anyLong(), any());
     assertEquals(List.of(), told);
   }
+
+  @Test
+  public void theOwnerLearnsOfItsSaveAtOnceAndTheOthersLater() {
+    news.saved(Set.of("c"));
+    news.saved(Set.of("the leader"));
+    Runnable later = timers.remove(1);
+    timer();
+    timer();
+    assertEquals(List.of("c"), told);
+
+    later.run();
+    timer();
+    assertEquals(List.of("c", "b", "c"), told);
+  }
 }

@@ -70,7 +70,8 @@ public class WritesTest {
               .storageDir(Path.of("unused"))
               .build(),
           router,
-          clock);
+          clock,
+          2);
   private final List<CompletableFuture<Result>> first = new ArrayList<>();
 
   @Before

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Lets two saves that follow each other closely become one: the text of a paragraph is saved with
+ * its result, and a result with the next position of its run. The pages that show the note receive
+ * nothing meanwhile, so they show nothing that is not saved.
+ *
+ * <p>Each method concerns the calling thread.
+ */
+public final class PostponedSaves {
+
+  private final DelayedSaves delayed;
+  private final Pages pages;
+  private final ThreadLocal<Permit> permits = new ThreadLocal<>();
+  private final ThreadLocal<Runnable> saving = new ThreadLocal<>();
+
+  /** The pages that show notes. */
+  @FunctionalInterface
+  public interface Pages {
+    /**
+     * Holds back the messages for the pages of a note.
+     *
+     * @param until completes with false if this server has lost the note
+     */
+    void hold(String noteId, CompletableFuture<Boolean> until);
+  }
+
+  private static final class Permit {
+    private final String noteId;
+    private final Optional<Consumer<String>> author;
+
+    private Permit(String noteId, Optional<Consumer<String>> author) {
+      this.noteId = noteId;
+      this.author = author;
+    }
+  }
+
+  public PostponedSaves(DelayedSaves delayed, Pages pages) {
+    this.delayed = delayed;
+    this.pages = pages;
+  }
+
+  /**
+   * Allows the next save to be postponed, if it is one of this note. Nothing but messages to pages
+   * may depend on that save.
+   *
+   * @param author gets a sentence if the note cannot be saved later
+   */
+  public void allow(String noteId, Consumer<String> author) {
+    permits.set(new Permit(noteId, Optional.of(author)));
+  }
+
+  /** For a save that has no author to inform. */
+  public void allow(String noteId) {
+    permits.set(new Permit(noteId, Optional.empty()));
+  }
+
+  /** Takes back {@link #allow}. */
+  public void forbid() {
+    permits.remove();
+  }
+
+  /** Call this before each save. */
+  public void saveBegins(String noteId) {
+    saving.set(delayed.saveBegins(noteId));
+  }
+
+  /** Returns true if the caller must not write the note, because that is done later. */
+  public boolean postpones(String noteId) {
+    Permit permit = permits.get();
+    permits.remove();
+    if (permit == null || !permit.noteId.equals(noteId)) {
+      return false;
+    }
+    Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId, permit.author);
+    end.ifPresent(until -> pages.hold(noteId, until));
+    return end.isPresent();
+  }
+
+  /**
+   * Call this after each save.
+   *
+   * @param written true if the note is in the storage
+   */
+  public void saveEnds(boolean written) {
+    Runnable succeeded = saving.get();
+    saving.remove();
+    if (written && succeeded != null) {
+      succeeded.run();
+    }
+  }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.release;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.Term;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.search.SearchService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes to Zeppelin's Lucene index as Zeppelin does, but commits several writes together. Zeppelin
+ * commits each paragraph, which creates and flushes several files. Thread-safe.
+ */
+@TouchesZeppelin(IndexWrites.PURPOSE)
+public final class IndexWrites {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(IndexWrites.class);
+
+  static final String PURPOSE = "commit several changes of the search index together";
+
+  private static final String INDEX = "org.apache.zeppelin.search.LuceneSearch";
+  private static final String STRING = "java.lang.String";
+  private static final String PARAGRAPH = "org.apache.zeppelin.notebook.Paragraph";
+
+  static final NamedMember ID = new NamedMember(PURPOSE, INDEX, "formatId", STRING, PARAGRAPH);
+  static final NamedMember DOCUMENT =
+      new NamedMember(PURPOSE, INDEX, "newDocument", STRING, STRING, PARAGRAPH);
+  static final NamedMember WRITER = NamedMember.field(PURPOSE, INDEX, "indexWriter");
+
+  private final Executor later;
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  /** Null until the first write. */
+  private volatile SearchService written;
+
+  /**
+   * @param later runs a task a moment later, and never interrupts it: that would close the index
+   */
+  public IndexWrites(Executor later) {
+    this.later = later;
+  }
+
+  /**
+   * @param paragraph null for the name of the note
+   */
+  public void update(SearchService index, String noteId, String noteName, Paragraph paragraph)
+      throws IOException {
+    try {
+      String id = (String) ID.call(null, noteId, paragraph);
+      Document document = (Document) DOCUMENT.call(index, id, noteName, paragraph);
+      ((IndexWriter) WRITER.read(index)).updateDocument(new Term("id", id), document);
+    } catch (InvocationTargetException e) {
+      throw new IOException("Note " + noteId + " was not indexed", e.getCause());
+    }
+    written = index;
+    if (!scheduled.getAndSet(true)) {
+      later.execute(
+          () -> {
+            scheduled.set(false);
+            commit();
+          });
+    }
+  }
+
+  /** Call this before a search. Zeppelin's stop also commits. */
+  public void commit() {
+    SearchService index = written;
+    if (index == null) {
+      return;
+    }
+    try {
+      IndexWriter writer = (IndexWriter) WRITER.read(index);
+      if (writer.isOpen() && writer.hasUncommittedChanges()) {
+        writer.commit();
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Search index not committed", e);
+    }
+  }
+}
