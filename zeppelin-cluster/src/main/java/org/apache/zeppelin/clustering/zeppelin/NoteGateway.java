@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
@@ -66,9 +67,21 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public void saveNote(Note note, AuthenticationInfo subject) throws IOException {
-    joined.await().saves().saveBegins(note.getId(), () -> NoteState.of(note));
-    actions().save(note, subject);
-    joined.await().saves().saveSucceeded(note.getId());
+    ClusterMember member = joined.await();
+    String noteId = note.getId();
+    PostponedSaves postponed = member.postponedSaves();
+    member.saves().saveBegins(noteId, () -> NoteState.of(note));
+    postponed.saveBegins(noteId);
+    boolean written = false;
+    try {
+      // Zeppelin sends a personalised paragraph also to the other pages of its user.
+      written =
+          actions()
+              .save(note, subject, () -> !note.isPersonalizedMode() && postponed.postpones(noteId));
+      member.saves().saveSucceeded(noteId);
+    } finally {
+      postponed.saveEnds(written);
+    }
   }
 
   @Override

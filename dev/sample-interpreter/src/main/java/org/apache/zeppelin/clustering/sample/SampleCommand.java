@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.sample;
 
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +24,7 @@ final class SampleCommand {
     BOUND("NAME"),
     CLEAR(),
     CONFIGURATION("NAME"),
+    CREDENTIAL("ENTITY"),
     ECHO("TEXT"),
     EXIT("CODE"),
     GET("NAME"),

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.sample;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -163,6 +164,13 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case CONFIGURATION:
           return print(configuration(command.text(0)));
+        case CREDENTIAL:
+          return print(
+              context
+                  .getAuthenticationInfo()
+                  .getUserCredentials()
+                  .getUsernamePassword(command.text(0))
+                  .getUsername());
         case ECHO:
           return print(command.text(0));
         case EXIT:

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -98,14 +99,24 @@ public final class TreeActions {
     }
   }
 
-  /** Writes a note. Zeppelin would do that under one lock for all notes. */
   public void save(Note note, AuthenticationInfo user) throws IOException {
-    if (!local.save(note, user)) {
-      return;
+    save(note, user, () -> false);
+  }
+
+  /**
+   * Writes a note. Zeppelin would do that under one lock for all notes.
+   *
+   * @param postpones true if the note is written later; asked only with own storage
+   * @return whether the note was written
+   */
+  public boolean save(Note note, AuthenticationInfo user, BooleanSupplier postpones)
+      throws IOException {
+    if (!local.save(note, user) || (files.isEmpty() && postpones.getAsBoolean())) {
+      return false;
     }
     if (files.isEmpty()) {
       storage.save(note, user);
-      return;
+      return true;
     }
     // Most storages name the file by the path in memory, which follows the tree at any time.
  boolean byPlace = files.get().store().areFenced();
@@ -122,6 +133,7 @@ public final class TreeActions {
       LOGGER.debug("Note was moved during its save note={}", note.getId());
     }
     files.get().written(note.getId());
+ return true;
   }
 
   public void moveNote(String noteId, String to, AuthenticationInfo user) throws IOException {
