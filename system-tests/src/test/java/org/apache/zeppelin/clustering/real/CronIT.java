@@ -292,27 +292,6 @@ public class CronIT {
     if (RealCluster.hasOwnStorageByDefault()) {
       assertFalse(cluster.log(3).contains("Skip refresh cron"));
       assertReadWithoutClaim(edited, paragraph);
-      // TEMP
-      java.util.List<String> ids = new java.util.ArrayList<>();
-      for (int i = 0; i < 90; i++) ids.add(ann.note(1, "m/n" + i, "%md " + "word ".repeat(500)));
-      System.out.println("@@owned " + ann.get(1, "/cluster/notes").getAsJsonArray().size());
-      for (int round = 0; round < 3; round++) {
-        long[] t = new long[60];
-        for (int i = 0; i < 60; i++) { long b = System.nanoTime(); ann.get(round < 2 ? 2 + round : 1, "/notebook/" + ids.get(round < 2 ? i : 89)); t[i] = System.nanoTime() - b; }
-        java.util.Arrays.sort(t);
-        System.out.println("@@unowned, unowned, owned: median us " + t[30] / 1000);
-      }
-      System.out.println("@@owned " + ann.get(1, "/cluster/notes").getAsJsonArray().size());
-      if (System.getProperty("cluster.zeppelin") == null) {
-        cluster.script("kill", "3");
-        Path n = FOLDER.getRoot().toPath().resolve("cluster/n3/raft/notes");
-        Files.move(n, n.resolveSibling("aside"));
-        cluster.script("start", "3");
-        cluster.await("complete", () -> n.toFile().exists() ? n.toFile().list().length : 0, l -> l > 92);
-        System.out.println("@@batches " + (cluster.log(3).split("TEMP together").length - 1) + " dirs " + n.toFile().list().length);
-      }
-      for (int s = 1; s <= 3; s++) cluster.log(s).lines().filter(l -> l.matches("\\s*(WARN|ERROR).*") && !l.matches(".*(Grpc|LogUtils|Scheduler|ClusterFormation|ConfigStorage|exit value).*")).map(l -> l.replaceAll("^.*?\\) - ", "")).map(l -> l.substring(0, Math.min(130, l.length()))).distinct().limit(14).forEach(l -> System.out.println("@@" + l));
-      // END
     }
     ann.delete(1, "/notebook/cron/" + scheduled.id);
   }

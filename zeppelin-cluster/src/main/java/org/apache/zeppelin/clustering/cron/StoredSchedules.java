@@ -149,6 +149,11 @@ public final class StoredSchedules {
         return true;
       }
       notes.schedule(noteId, cron);
+      if (version(noteId) != version) {
+        // This may have replaced the published schedule.
+        unread.add(noteId);
+        return true;
+      }
       unread.remove(noteId);
       if (cron != null) {
         scheduled.put(noteId, version);

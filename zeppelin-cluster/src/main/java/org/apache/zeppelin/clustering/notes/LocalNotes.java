@@ -62,6 +62,11 @@ public interface LocalNotes {
    */
   boolean quiet(String noteId);
 
+  /** True between the paragraphs of {@code z.run}, which Zeppelin starts one after another. */
+  default boolean hasJustRun(String noteId) {
+    return false;
+  }
+
   /** Shows an error dialog to all users who have used a note through this server. */
   void warn(String sentence);
 

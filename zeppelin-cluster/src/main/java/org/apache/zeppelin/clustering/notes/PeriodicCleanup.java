@@ -98,8 +98,7 @@ final class PeriodicCleanup {
   }
 
   private void releaseSurplus(String noteId) {
-    if (owners.owns(noteId)) {
-      moves.releaseIdle(noteId);
+    if (owners.owns(noteId) && !notes.hasJustRun(noteId)) { moves.releaseIdle(noteId);
     }
   }
 

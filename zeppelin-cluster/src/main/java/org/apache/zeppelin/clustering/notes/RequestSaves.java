@@ -64,7 +64,8 @@ public final class RequestSaves {
    * @throws IOException if the request must not be handled, with a message for the user
    */
   public void begin(String noteId, Change change) throws IOException {
-    if (change == Change.REVISION) {
+    // A reader must see nothing that a crash can still lose.
+ if (change == Change.REVISION || (change == Change.NOTHING && delayed.hasPostponed(noteId))) {
       delayed.flush(noteId);
     }
     begin();

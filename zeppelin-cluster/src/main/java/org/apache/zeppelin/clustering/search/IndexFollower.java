@@ -55,6 +55,9 @@ public final class IndexFollower {
   public interface Index {
     /** Replaces all entries of a note by its stored text. */
     void refresh(String noteId) throws IOException;
+
+ /** Makes the refreshed entries survive a crash. */
+ default void commit() {}
   }
 
   /**
@@ -94,6 +97,7 @@ public final class IndexFollower {
       due.remove(noteId);
     }
     if (indexed) {
+ index.commit();
       List<String> lines = new ArrayList<>(List.of(Long.toString(view.index())));
       lines.addAll(due);
       lines.addAll(waiting);

@@ -136,7 +136,6 @@ final class SegmentTransfer {
         }
         if (!files.isEmpty()) {
           disk.store().writeAll(files);
-          LOG.warn("TEMP together"); // TEMP1
           return true;
         }
       } catch (IOException | TException e) {

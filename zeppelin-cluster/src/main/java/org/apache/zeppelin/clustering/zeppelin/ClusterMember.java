@@ -261,7 +261,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             gateways.rights(),
             subscriptions);
     this.search =
-        new SearchPages(services, zeppelin, known, openNotes, gateways.searchIndex()::get);
+        new SearchPages(services, zeppelin, known, openNotes, gateways.searchIndex()::get, gateways.indexWrites());
     this.imports =
         gateways
             .own()

@@ -8,7 +8,8 @@ package org.apache.zeppelin.clustering.metadata.wire;
 
 /**
  * The file of a note in a shared storage has not followed a move or the removal of the note. Key
- * `file/<noteId>`. The owner of the note deletes the entry when the file has followed.
+ * `file/<noteId>`. The owner of the note deletes the entry when the file has followed. After a change
+ * to own storage, the entry has the path for the import instead; no path if the note was removed.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class FileEntry implements org.apache.thrift.TBase<FileEntry, FileEntry._Fields>, java.io.Serializable, Cloneable, Comparable<FileEntry> {

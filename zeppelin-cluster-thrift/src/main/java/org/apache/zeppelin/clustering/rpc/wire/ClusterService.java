@@ -38,11 +38,8 @@ public class ClusterService {
     public java.lang.String takeNote(java.lang.String noteId) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
-     * The holder of the lock of the tree of notes is about to change the paths of these notes, which
-     * the called server owns. Returns when the called server writes none of them. It writes them again
-     * when that lock is released. May be called any number of times.
-     * 
-     * @param treeLock the log index at which the lock was taken
+     * A server of a release before format 4 is about to change the paths of these notes, which the
+     * called server owns. Fails if the notes are in a shared storage.
      * 
      * @param treeLock
      * @param noteIds

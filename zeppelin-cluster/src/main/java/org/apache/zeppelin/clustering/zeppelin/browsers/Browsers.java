@@ -179,6 +179,12 @@ public final class Browsers implements RemoteBrowser.Factory {
     connections(noteId).forEach(socket -> held.hold(socket, until));
   }
 
+  /** Shows an error on all pages of a note. */
+  void warn(String noteId, String sentence) {
+    connections(noteId)
+        .forEach(socket -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
+  }
+
   /** Called before each message to a browser. Returns true if it is sent later. */
   public boolean holds(NotebookSocket socket, String text) {
     return held.holds(socket, text);

@@ -94,7 +94,7 @@ final class HeldMessages {
     boolean outdated = !group.until.join();
     for (String text : group.texts) {
       outdated = outdated && !BrowserMessage.operationOf(text).equals("NOTE");
-      if (!outdated || !BrowserMessage.operationOf(text).startsWith("PARAGRAPH")) {
+      if (!outdated || !BrowserMessage.operationOf(text).contains("PARAGRAPH")) {
         ZeppelinBrowser.send(socket, text);
       }
     }

@@ -191,7 +191,8 @@ public final class MessageRouter {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
       if (operation.name().equals("RUN_PARAGRAPH")) {
-        postponed.allow(noteId, author(message.socket));
+        // All pages then show the text.
+ postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
       }
       return Optional.of(admitted);
     } catch (NotPermittedException e) {

@@ -2,10 +2,12 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -99,7 +101,12 @@ public final class ZeppelinNotes implements LocalNotes {
   @Override
   public void forget(String noteId) {
     // Code that still uses the old object must not save it over a new one.
-    zeppelin.drop(notes, noteId).ifPresent(old -> old.setRemoved(true));
+    Optional<String> path;
+    do {
+      // Zeppelin 0.10 finds the object by its path, which can change meanwhile.
+      path = local.path(noteId);
+      zeppelin.drop(notes, noteId).ifPresent(old -> old.setRemoved(true));
+    } while (!path.equals(local.path(noteId)));
   }
 
   @Override
@@ -182,6 +189,20 @@ public final class ZeppelinNotes implements LocalNotes {
     }
     return Recovery.isUnfinished(
         kept.read(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
+  }
+
+  @Override
+  public boolean hasJustRun(String noteId) {
+    Instant since = Instant.now().minusSeconds(1);
+    try {
+      return inMemory(noteId).stream()
+          .flatMap(note -> IntStream.range(0, note.getParagraphCount()).mapToObj(note::getParagraph))
+          .map(Paragraph::getDateFinished)
+          .anyMatch(end -> end != null && end.toInstant().isAfter(since));
+    } catch (IOException e) {
+      logUnread(noteId, e);
+      return false;
+    }
   }
 
   @Override

@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -78,13 +79,23 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       ZeppelinRelease zeppelin,
       NoteManager notes,
       OpenNotes open,
-      Supplier<SearchService> index) {
+      Supplier<SearchService> index, IndexWrites writes) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
     this.unowned = open.unowned();
-    this.follower = new IndexFollower(services.metadata(), stateFile(services.settings()), this::refresh);
+    this.follower = new IndexFollower(services.metadata(), stateFile(services.settings()), new IndexFollower.Index() {
+ @Override
+ public void refresh(String noteId) throws IOException {
+   SearchPages.this.refresh(noteId);
+ }
+
+ @Override
+ public void commit() {
+   writes.commit();
+ }
+});
     this.index = index;
     this.peers = new Peers(services.metadata(), services.clients());
     this.authorities =
@@ -292,7 +303,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   @Override
   public void close() {
     authorities.close();
-    timer.shutdownNow();
+    // An interrupt would close the index.
+ timer.shutdown();
     indexing.shutdownNow();
   }
 }
