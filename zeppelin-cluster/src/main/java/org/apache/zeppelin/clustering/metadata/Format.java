@@ -75,7 +75,7 @@ public final class Format {
           "The metadata of the cluster has format "
               + number
               + ", but this server supports only formats up to "
-              + understood
+              + Math.min(understood, number - 1)
               + ": install zeppelin-cluster "
               + release
               + " or later on this server, and set zeppelin.cluster.notes.storage as on the other"

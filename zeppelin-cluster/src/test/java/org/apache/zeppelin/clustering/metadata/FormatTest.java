@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import com.google.common.collect.Sets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import org.junit.Test;
+
+/** Formats 3 and 4 both follow 2, and neither includes the other. */
+public class FormatTest {
+
+  /** By the highest format of a server, all that it supports. */
+  private static final Map<Integer, Set<Integer>> SUPPORTED =
+      Map.of(
+          1, Set.of(1),
+          2, Set.of(1, 2),
+          3, Set.of(1, 2, 3),
+          4, Set.of(1, 2, 4),
+          5, Set.of(1, 2, 3, 4, 5));
+
+  @Test
+  public void theCommonFormatIsTheHighestThatBothSupport() {
+    assertEquals(Format.UNDERSTOOD, SUPPORTED.size());
+    for (int one : SUPPORTED.keySet()) {
+      for (int other : SUPPORTED.keySet()) {
+        int expected = Collections.max(Sets.intersection(SUPPORTED.get(one), SUPPORTED.get(other)));
+        assertEquals(one + " and " + other, expected, Format.common(one, other));
+      }
+    }
+  }
+
+  @Test
+  public void aServerRefusesTheFormatsThatItDoesNotSupport() {
+    for (int understood : SUPPORTED.keySet()) {
+      for (int number : SUPPORTED.keySet()) {
+        Format format = new Format(number, "test");
+        if (SUPPORTED.get(understood).contains(number)) {
+          format.require(understood);
+        } else {
+          String message =
+              assertThrows(MetadataException.class, () -> format.require(understood)).getMessage();
+          assertTrue(message, message.contains("up to " + Math.min(understood, number - 1) + ":"));
+        }
+      }
+    }
+  }
+
+  @Test
+  public void formats3And5HaveOwnNotes() {
+    assertEquals(Set.of(3, 5), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
+  }
+}
