@@ -5,8 +5,8 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -126,15 +127,10 @@ public final class StorageListing implements MetadataListener {
 
   private void commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
     List<Command> commands = new ArrayList<>();
-    // Missing files come first, because others can have their paths.
-    found.entrySet().stream()
-        .sorted(Comparator.comparing(file -> file.getValue().isPresent()))
-        .forEach(
-            file -> {
-              long version = EntryCommands.version(view.get(Keys.path(file.getKey())));
-              commands.add(
-                  EntryCommands.found(file.getKey(), version, file.getValue().orElse(null)));
-            });
+    for (String noteId : order(view.notes(), found)) {
+      long version = EntryCommands.version(view.get(Keys.path(noteId)));
+      commands.add(EntryCommands.found(noteId, version, found.get(noteId).orElse(null)));
+    }
     if (!follower.hasTree(view)) {
       EntryValue value = EntryValue.lock(new LockEntry(servers.id(), ""));
       commands.add(Command.put(new PutCommand(Keys.STORAGE_LISTED, value)));
@@ -146,6 +142,20 @@ public final class StorageListing implements MetadataListener {
       }
       follower.follow(result.getIndex());
     }
+  }
+
+  /** Puts each note after the one whose path it takes, unless they take each other's. */
+  private static Set<String> order(NoteTree tree, Map<String, Optional<String>> found) {
+    Set<String> order = new LinkedHashSet<>();
+    for (String noteId : found.keySet()) {
+      Set<String> chain = new LinkedHashSet<>();
+      Optional<String> next = Optional.of(noteId);
+      while (next.isPresent() && !order.contains(next.get()) && chain.add(next.get())) {
+        next = found.get(next.get()).flatMap(tree::noteAt).filter(found::containsKey);
+      }
+      order.addAll(Lists.reverse(List.copyOf(chain)));
+    }
+    return order;
   }
 
   /** Returns the path of a note's file while the metadata has no tree. */

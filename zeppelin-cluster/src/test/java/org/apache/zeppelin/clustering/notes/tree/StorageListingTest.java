@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.tree;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import com.google.common.collect.Collections2;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.notes.ProbeNote;
+import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests how the tree follows the files that others change in a shared storage. */
+public class StorageListingTest {
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final FileStore store = mock(FileStore.class);
+
+  /** The paths of the files, by note id. */
+  private final Map<String, String> files = new TreeMap<>();
+
+  /** This server's list of notes. */
+  private final Map<String, String> list = new TreeMap<>();
+
+  /** Each runs after one listing has read the files. */
+  private final Deque<Runnable> duringListing = new ArrayDeque<>();
+
+  private InMemoryMetadata metadata;
+  private TreeFollower follower;
+  private StorageListing listing;
+
+  @Before
+  public void up() throws IOException {
+    when(store.list())
+        .thenAnswer(
+            call -> {
+              Map<String, String> read = Map.copyOf(files);
+              Optional.ofNullable(duringListing.poll()).ifPresent(Runnable::run);
+              return read;
+            });
+    when(store.exists(any(), any()))
+        .thenAnswer(call -> call.getArgument(1).equals(files.get(call.<String>getArgument(0))));
+    start(Format.TREE);
+  }
+
+  private void start(int format) {
+    metadata = new InMemoryMetadata(format);
+    Servers servers = mock(Servers.class);
+    when(servers.id()).thenReturn(InMemoryMetadata.SERVER);
+    when(servers.requireSession()).thenReturn(InMemoryMetadata.SESSION);
+    LocalTree local =
+        new LocalTree() {
+          @Override
+          public Map<String, String> paths() {
+            return list;
+          }
+
+          @Override
+          public void apply(Map<String, Optional<String>> changes) {
+            changes.forEach((noteId, path) -> list.compute(noteId, (id, old) -> path.orElse(null)));
+          }
+        };
+    follower = new TreeFollower(metadata, local, true);
+    StorageFence fence = new StorageFence(metadata);
+    fence.add(folder.getRoot().toPath());
+    listing = new StorageListing(metadata, servers, follower, fence, store, this::permit);
+  }
+
+  private void permit(Map<String, String> paths) {
+    paths.keySet().stream().filter(id -> !hasPermissions(id)).forEach(metadata::setOwners);
+  }
+
+  private boolean hasPermissions(String noteId) {
+    return metadata.local().get(Keys.permission(noteId)).isPresent();
+  }
+
+  private Set<String> reload(Map<String, String> present) throws IOException {
+    files.clear();
+    files.putAll(present);
+    return listing.reload();
+  }
+
+  private Set<String> behind() {
+    return metadata.local().versions(Keys.FILE_PREFIX).keySet();
+  }
+
+  @Test
+  public void theFirstListingCreatesTheTreeAfterThePermissions() throws IOException {
+    assertFalse(follower.hasTree(metadata.local()));
+    metadata.beforeNextCommit(commands -> assertTrue(hasPermissions("1") && hasPermissions("2")));
+    assertEquals(Set.of("1", "2"), reload(Map.of("1", "/x", "2", "/a/y")));
+    assertTrue(follower.hasTree(metadata.local()));
+    assertEquals(files, list);
+
+    long index = metadata.local().index();
+    assertEquals(Set.of(), listing.reload());
+    assertEquals("nothing is committed", index, metadata.local().index());
+  }
+
+  @Test
+  public void anEmptyStorageHasATree() throws IOException {
+    listing.reload();
+    assertTrue(follower.hasTree(metadata.local()));
+  }
+
+  @Test
+  public void theTreeFollowsAddedMovedAndDeletedFiles() throws IOException {
+    reload(Map.of("1", "/x", "2", "/y", "3", "/z"));
+    assertEquals(Set.of("0"), reload(Map.of("0", "/z", "1", "/x", "2", "/a/y")));
+    assertEquals(files, list);
+    assertEquals(Set.of(), behind());
+    assertTrue("the file can come back", hasPermissions("3"));
+  }
+
+  /** As after a pull from Git, in each order of the ids. */
+  @Test
+  public void aFileCanTakeThePathThatAnotherOneHasLeft() throws IOException {
+    for (List<String> ids : Collections2.permutations(List.of("1", "2", "3"))) {
+      reload(Map.of());
+      reload(Map.of(ids.get(0), "/report", ids.get(1), "/former"));
+      reload(Map.of(ids.get(0), "/former", ids.get(1), "/oldest", ids.get(2), "/report"));
+      assertEquals(files, list);
+      assertEquals(Set.of(), behind());
+    }
+  }
+
+  @Test
+  public void twoFilesThatHaveExchangedTheirPathsStayInTheTree() throws IOException {
+    reload(Map.of("1", "/x", "2", "/y"));
+    reload(Map.of("1", "/y", "2", "/x"));
+    assertEquals(Map.of("1", "/y", "2", "/x_2"), list);
+    assertEquals(Set.of("2"), behind());
+  }
+
+  @Test
+  public void aNoteThatIsCreatedDuringTheListingStays() throws IOException {
+    reload(Map.of());
+    duringListing.add(
+        () -> {
+          metadata.addNote("new", "/new");
+          files.put("new", "/new");
+        });
+    listing.reload();
+    assertEquals(Map.of("new", "/new"), metadata.paths());
+  }
+
+  @Test
+  public void aDraftStaysWithAndWithoutAFile() throws IOException {
+    for (String noteId : List.of("1", "2")) {
+      metadata.apply(
+          new TreeCommand(TreeStep.DRAFT, noteId)
+              .setPath("/" + noteId)
+              .setSession(InMemoryMetadata.SESSION));
+    }
+    assertEquals(Set.of(), reload(Map.of("1", "/1")));
+    assertEquals(Map.of("1", "/1", "2", "/2"), list);
+  }
+
+  @Test
+  public void aNoteThatIsRemovedDuringTheListingDoesNotReturn() throws IOException {
+    reload(Map.of("1", "/x", "2", "/y"));
+    duringListing.add(
+        () -> {
+          metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "1"));
+          metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "2"));
+          files.remove("2");
+          metadata.apply(
+              EntryCommands.remove(Keys.file("2")), EntryCommands.remove(Keys.permission("2")));
+        });
+    assertEquals(Set.of(), listing.reload());
+    assertEquals(Map.of(), metadata.paths());
+    assertFalse(hasPermissions("2"));
+  }
+
+  /** The file is at its new place when the comparison ends, and the listings have missed it. */
+  @Test
+  public void aNoteThatIsMovedDuringTheListingStays() throws IOException {
+    reload(Map.of("1", "/x"));
+    duringListing.add(() -> {});
+    duringListing.add(
+        () -> {
+          metadata.apply(new TreeCommand(TreeStep.MOVE_NOTE, "1").setPath("/y"));
+          metadata.apply(EntryCommands.remove(Keys.file("1")));
+        });
+    reload(Map.of());
+    assertEquals(Map.of("1", "/y"), list);
+  }
+
+  @Test
+  public void aSecondFileWithTheIdOfANoteDoesNotMoveIt() throws IOException {
+    reload(Map.of("1", "/x"));
+    doReturn(true).when(store).exists("1", "/x");
+    reload(Map.of("1", "/copy"));
+    assertEquals(Map.of("1", "/x"), list);
+  }
+
+  @Test
+  public void aSecondFileWithThePathOfANoteGetsAnotherOne() throws IOException {
+    reload(Map.of("2", "/x"));
+    reload(Map.of("1", "/x", "2", "/x"));
+    assertEquals(Map.of("1", "/x_1", "2", "/x"), list);
+    assertEquals(Set.of("1"), behind());
+    assertEquals(Set.of(), listing.reload());
+    assertEquals(Map.of("1", "/x_1", "2", "/x"), list);
+  }
+
+  /** Zeppelin lists a file such as "notes_.zpln". */
+  @Test
+  public void aFileWithoutAnIdIsLeftOut() throws IOException {
+    reload(Map.of("", "/notes", "1", "/x"));
+    assertEquals(Map.of("1", "/x"), list);
+  }
+
+  @Test
+  public void aFolderThatIsNoLongerMountedRemovesNoNote() throws IOException {
+    reload(Map.of("1", "/x"));
+    Path root = folder.getRoot().toPath();
+    Files.move(root.resolve(StorageFence.DIRECTORY), root.resolve("elsewhere"));
+    assertThrows(IOException.class, () -> reload(Map.of()));
+    assertEquals(Map.of("1", "/x"), metadata.paths());
+  }
+
+  @Test
+  public void duringAnUpgradeTheListFollowsTheStorageWithoutCommands() throws IOException {
+    start(2);
+    long index = metadata.local().index();
+    reload(Map.of("1", "/x"));
+    assertEquals(files, list);
+
+    files.put("1", "/moved");
+    assertEquals(Optional.of("/moved"), listing.find("1"));
+
+    // Earlier releases publish a new note before they write its file.
+    listing.published(index, ProbeNote.TREE_TOPIC, new byte[0]);
+    listing.check();
+    files.put("2", "/new");
+    listing.check();
+    assertEquals(files, list);
+    assertEquals(index, metadata.local().index());
+  }
+
+  @Test
+  public void duringAnUpgradeANoteThatIsBeingSavedStaysInTheList() throws IOException {
+    start(2);
+    reload(Map.of("saved", "/x", "gone", "/y"));
+    duringListing.add(() -> files.put("saved", "/x"));
+    reload(Map.of());
+    assertEquals(Map.of("saved", "/x"), list);
+  }
+
+  @Test
+  public void aDraftOfAnotherServerIsListedAfterItsFirstSave() throws IOException {
+    reload(Map.of());
+    metadata.apply(Commands.open("theirs", "other"));
+    metadata.apply(new TreeCommand(TreeStep.DRAFT, "1").setPath("/x").setSession("theirs"));
+    follower.follow();
+    assertEquals(Map.of(), list);
+    metadata.apply(EntryCommands.stored("1"));
+    follower.follow();
+    assertEquals(Map.of("1", "/x"), list);
+  }
+}
