@@ -100,8 +100,16 @@ public class OwnStorageTest {
         () -> Stream.of(0, 1, 2).allMatch(i -> Files.exists(directory(i).resolve(".id"))));
   }
 
-  /** Makes the server the owner of the note. */
+  /** Makes the server the owner of the note. A new note is a draft until its first save. */
   private long claim(int server) {
+    if (nodes.get(server).metadata.latest().notes().path(NOTE).isEmpty()) {
+      String session = nodes.get(server).servers.requireSession();
+      change(new TreeCommand(TreeStep.DRAFT, NOTE).setPath("/team/plan").setSession(session));
+    }
+    return own(server);
+  }
+
+  private long own(int server) {
     Result result =
         Blocking.await(
             nodes
@@ -115,13 +123,6 @@ public class OwnStorageTest {
   private void save(int server, long claim, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     storages.get(server).save(NOTE, claim, text, () -> bytes);
-  }
-
-  /** Like {@link #claim} on server 0, for a new note. Its first save keeps it in the tree. */
-  private long create() {
-    String session = nodes.get(0).servers.requireSession();
-    change(new TreeCommand(TreeStep.DRAFT, NOTE).setPath("/team/plan").setSession(session));
-    return claim(0);
   }
 
   private void change(TreeCommand change) {
@@ -161,7 +162,7 @@ public class OwnStorageTest {
 
   @Test
   public void everyServerReadsWhatTheOwnerHasSaved() throws Exception {
-    long claim = create();
+    long claim = claim(0);
     save(0, claim, "first");
     save(0, claim, "second");
     for (int server = 0; server < 3; server++) {
@@ -340,7 +341,7 @@ public class OwnStorageTest {
   @Category(Slow.class)
   @Test
   public void segmentsThatNoPointerNeedsAreDeletedOnAllServers() throws Exception {
-    long claim = create();
+    long claim = claim(0);
     for (int i = 0; i < 10; i++) {
       save(0, claim, "text " + i);
     }
@@ -360,7 +361,7 @@ public class OwnStorageTest {
 
   @Test
   public void revisionsStayWhenTheNoteIsEditedAndMovedAndTheOwnerChanges() throws Exception {
-    long claim = create();
+    long claim = claim(0);
     save(0, claim, "first");
     String first = storages.get(0).checkpoint(NOTE, claim, "one").orElseThrow().getId();
     assertEquals(Optional.empty(), storages.get(0).checkpoint(NOTE, claim, "again"));
@@ -392,7 +393,7 @@ public class OwnStorageTest {
    */
   @Test
   public void aNoteIsListedWhenItsImportedRevisionsAreComplete() throws Exception {
-    long claim = claim(0);
+    long claim = own(0);
     for (String text : List.of("first", "second")) {
       StoredRevision name = new StoredRevision().setId(text).setMessage("m").setTimeMillis(1);
       storages.get(0).importRevision(NOTE, claim, name, text.getBytes(StandardCharsets.UTF_8));
@@ -410,21 +411,21 @@ public class OwnStorageTest {
 
   @Test
   public void aRemovedNoteCanBeAddedAgainWithItsId() throws Exception {
-    save(0, create(), text(1));
+    save(0, claim(0), text(1));
     change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
     // The servers would do this later.
     for (int server = 0; server < nodes.size(); server++) {
       FileUtils.delete(
           directory(server).resolve(NOTE).toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
     }
-    save(0, create(), text(1) + "edit");
+    save(0, claim(0), text(1) + "edit");
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(text(1) + "edit", read(1));
   }
 
   @Test
   public void aFolderMovesAndIsRemovedAsAWhole() throws Exception {
-    long claim = create();
+    long claim = claim(0);
     save(0, claim, "first");
     Blocking.await(nodes.get(0).metadata.get(Keys.NOTE_STORE));
     change(new TreeCommand(TreeStep.MOVE_FOLDER, "/team").setPath("/group/team"));
