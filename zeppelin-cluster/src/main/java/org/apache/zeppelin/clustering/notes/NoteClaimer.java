@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,7 +107,7 @@ public final class NoteClaimer {
         case CLAIM_OVER:
         default:
           long version = EntryCommands.version(entry);
-          Result result = commitClaim(noteId, session, version);
+          Result result = commitClaim(noteId, session, version, OpenedNotes.record(noteId));
           if (result.getCode() == ResultCode.OK) {
             return taken(noteId, new NoteClaims.Claim(session, result.getIndex()));
           }
@@ -118,10 +119,11 @@ public final class NoteClaimer {
   /**
    * @param version 0 if no server owns the note, otherwise the version of the entry to replace
    */
-  private Result commitClaim(String noteId, String session, long version) throws IOException {
+  private Result commitClaim(String noteId, String session, long version, Command... with) throws IOException {
     fence.admit(session);
-    return Blocking.await(
-        metadata.commit(NoteCommands.claim(noteId, servers.id(), session, version)));
+    List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, version));
+    commands.addAll(List.of(with));
+    return Blocking.await(metadata.commit(commands));
   }
 
   /**
@@ -176,6 +178,7 @@ public final class NoteClaimer {
     fence.admit(session);
     List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, 0));
     commands.addAll(with);
+    commands.add(OpenedNotes.record(noteId));
     Result result = Blocking.await(metadata.commit(commands));
     if (result.getCode() == ResultCode.OK) {
       claims.beginTaking(noteId);
@@ -224,6 +227,11 @@ public final class NoteClaimer {
       noteIds.forEach(noteId -> borrowed.remove(noteId, end));
       end.complete(null);
     }
+  }
+
+  /** For an action of {@link #whileUnused}: lets the tasks of an executor write its notes. */
+  public Executor helping(Executor threads) {
+    return writer.helping(threads);
   }
 
   /** Takes the notes of other servers out of the list, and claims the rest. */

@@ -30,6 +30,7 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
@@ -126,6 +127,14 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
+  public boolean holds(Object socket, String text) {
+    return joined
+        .present()
+        .filter(member -> member.browsers().holds((NotebookSocket) socket, text))
+        .isPresent();
+  }
+
+  @Override
   public void answers(Message message) {
     gateways.audit().messages().answered(String.valueOf(message.op));
   }
@@ -210,6 +219,13 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
+  public boolean readsSchedule(String noteId) {
+    // A user changes a schedule on the owner of the note.
+    return services.storage().isPresent()
+        && joined.present().filter(member -> member.openNotes().owners().keeps(noteId)).isEmpty();
+  }
+
+  @Override
   public void scheduleRefreshed(String noteId) throws IOException {
     // Before the join, Zeppelin uses the schedules from the storage.
     Optional<ClusterMember> member = joined.present();
@@ -236,6 +252,17 @@ public final class ClusterModule implements Cluster {
   @Override
   public void searchMade(SearchService made) {
     gateways.searchIndex().set(made);
+  }
+
+  @Override
+  public void index(SearchService index, String noteId, String noteName, Paragraph paragraph)
+      throws IOException {
+    gateways.indexWrites().update(index, noteId, noteName, paragraph);
+  }
+
+  @Override
+  public void searches() {
+    gateways.indexWrites().commit();
   }
 
   @Override

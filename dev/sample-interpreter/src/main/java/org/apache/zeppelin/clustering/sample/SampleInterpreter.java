@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.sample;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -163,6 +164,13 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case CONFIGURATION:
           return print(configuration(command.text(0)));
+        case CREDENTIAL:
+          return print(
+              context
+                  .getAuthenticationInfo()
+                  .getUserCredentials()
+                  .getUsernamePassword(command.text(0))
+                  .getUsername());
         case ECHO:
           return print(command.text(0));
         case EXIT:
@@ -260,10 +268,11 @@ public final class SampleInterpreter extends Interpreter {
       }
     }
 
-    /** Returns the angular variable of the note; if there is none, the variable of all notes. */
+    /** Returns the angular variable of the paragraph, else of the note, else of all notes. */
     private String bound(String name) {
       AngularObjectRegistry registry = context.getAngularObjectRegistry();
-      AngularObject<?> object = registry.get(name, context.getNoteId(), null);
+      AngularObject<?> object = registry.get(name, context.getNoteId(), context.getParagraphId());
+      object = object == null ? registry.get(name, context.getNoteId(), null) : object;
       object = object == null ? registry.get(name, null, null) : object;
       return object == null ? "none" : String.valueOf(object.get());
     }

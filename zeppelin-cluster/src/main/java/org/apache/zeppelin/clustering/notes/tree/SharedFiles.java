@@ -53,9 +53,10 @@ public final class SharedFiles implements MetadataListener {
   private final StripedLocks locks = new StripedLocks();
   private final AtomicBoolean woken = new AtomicBoolean();
 
-  // Accessed only by the executor.
-  private Map<String, Long> seen = Map.of();
-  private String reported = "";
+  private volatile String reported = "";
+
+ /** Accessed only by the executor. */
+ private Map<String, Long> seen = Map.of();
 
   /** Reads or writes the file of a note. */
   @FunctionalInterface
@@ -97,7 +98,17 @@ public final class SharedFiles implements MetadataListener {
         return action.at(listing.find(noteId));
       }
       while (view.get(Keys.file(noteId)).isPresent()) {
-        move(view, List.of(noteId));
+        try {
+          move(List.of(noteId));
+        } catch (IOException e) {
+          // A file that cannot be moved must not stop the saves of its note.
+          Optional<String> place = pending(view, noteId).flatMap(this::formerPlace);
+          if (place.isEmpty() || !store.areFenced()) {
+            throw e;
+          }
+          report(e);
+          return action.at(place);
+        }
         view = metadata.local();
       }
       follower.follow();
@@ -107,7 +118,12 @@ public final class SharedFiles implements MetadataListener {
 
   /** Call this after a note was written. Keeps a new note in the tree. */
   public void written(String noteId) throws IOException {
-    if (metadata.local().notes().draftSession(noteId).isPresent()) {
+    MetadataView view = metadata.local();
+    if (follower.hasTree(view) && view.notes().path(noteId).isEmpty()) {
+      // A draft also ends with its session.
+      throw new IOException("Note " + noteId + " was not saved: it is not in the list of notes");
+    }
+    if (view.notes().draftSession(noteId).isPresent()) {
       openNotes
           .writer()
           .write(
@@ -131,10 +147,19 @@ public final class SharedFiles implements MetadataListener {
       // The history of a note begins at its present path.
       return use(noteId, moved -> moved);
     }
-    return behind.get().from().stream()
-        .filter(place -> store.exists(noteId, place))
-        .findFirst()
-        .or(() -> path);
+    return formerPlace(behind.get()).or(() -> path);
+  }
+
+  /** Empty if the file is at no former place, or if the note was removed. */
+  private Optional<String> formerPlace(FileStore.Move move) {
+    return move.from().stream()
+        .filter(place -> move.to().isPresent() && store.exists(move.noteId(), place))
+        .findFirst();
+  }
+
+  /** The storages behind this object. */
+  public FileStore store() {
+    return store;
   }
 
   private static Optional<FileStore.Move> pending(MetadataView view, String noteId) {
@@ -149,24 +174,26 @@ public final class SharedFiles implements MetadataListener {
    *
    * @throws IOException if a file was not moved; the others were
    */
-  private void move(MetadataView view, Collection<String> noteIds) throws IOException {
+  private void move(Collection<String> noteIds) throws IOException {
     List<FileStore.Move> moved = new ArrayList<>();
     List<List<Command>> done = new ArrayList<>();
     IOException failure = null;
     for (String noteId : noteIds) {
       try {
-        Optional<FileStore.Move> move = pending(view, noteId);
-        if (move.isPresent()) {
-          openNotes
-              .writer()
-              .write(
-                  noteId,
-                  (session, claim) -> {
-                    store.move(session, move.get());
+        openNotes
+            .writer()
+            .write(
+                noteId,
+                (session, claim) -> {
+                  // A view from before the claim can name a move that another owner has completed.
+                  MetadataView view = metadata.local();
+                  Optional<FileStore.Move> move = pending(view, noteId);
+                  if (move.isPresent()) {
+                    boolean gone = store.move(session, move.get()) && move.get().to().isEmpty();
                     moved.add(move.get());
-                    done.add(followed(view, move.get(), claim));
-                  });
-        }
+                    done.add(followed(view, noteId, claim, gone));
+                  }
+                });
       } catch (IOException | RuntimeException e) {
         failure =
             new IOException(
@@ -180,14 +207,13 @@ public final class SharedFiles implements MetadataListener {
     }
   }
 
-  private static List<Command> followed(MetadataView view, FileStore.Move move, long claim) {
-    String noteId = move.noteId();
+  /** A file that is left must not become public, so its note keeps its permissions. */
+ private static List<Command> followed(MetadataView view, String noteId, long claim, boolean gone) {
     String key = Keys.file(noteId);
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.remove(key, EntryCommands.version(view.get(key))));
     commands.add(owned(noteId, claim));
-    if (move.to().isEmpty()) {
-      commands.add(EntryCommands.remove(Keys.permission(noteId)));
+    if (gone) { commands.add(EntryCommands.remove(Keys.permission(noteId)));
     }
     return commands;
   }
@@ -241,7 +267,7 @@ public final class SharedFiles implements MetadataListener {
     }
     for (List<String> part : Lists.partition(unowned, MOVED_TOGETHER)) {
       attempt(
-          () -> openNotes.claimer().whileUnused(part, claimed -> move(metadata.local(), claimed)));
+          () -> openNotes.claimer().whileUnused(part, this::move));
     }
   }
 
@@ -249,10 +275,14 @@ public final class SharedFiles implements MetadataListener {
     try {
       action.run();
     } catch (IOException | RuntimeException e) {
-      if (!reported.equals(e.toString())) {
-        reported = e.toString();
-        LOGGER.warn("Files of notes have not followed the tree yet, retrying", e);
-      }
+      report(e);
+    }
+  }
+
+  private void report(Exception failure) {
+    if (!reported.equals(failure.toString())) {
+      reported = failure.toString();
+      LOGGER.warn("Files of notes have not followed the tree yet, retrying", failure);
     }
   }
 

@@ -3,15 +3,19 @@ package org.apache.zeppelin.clustering.notes.tree;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -25,12 +29,13 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.ProbeNote;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings the files that others have added to a shared storage, moved or deleted there into the
@@ -42,7 +47,10 @@ import org.apache.zeppelin.clustering.servers.Servers;
  */
 public final class StorageListing implements MetadataListener {
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
+
   private static final int COMMITTED_TOGETHER = 1_000;
+ private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -53,6 +61,9 @@ public final class StorageListing implements MetadataListener {
 
   /** Earlier releases publish a new note before they write its file, so one listing is too few. */
   private final AtomicInteger listingsDue = new AtomicInteger();
+
+  /** Ids that the last listing lacked. Zeppelin asks for a removed note once for each paragraph. */
+  private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
   /** Commits permissions for notes that have none. */
   @FunctionalInterface
@@ -90,6 +101,15 @@ public final class StorageListing implements MetadataListener {
       show();
       return Set.of();
     }
+    Set<String> added = new HashSet<>();
+    while (!compare(session, added)) {
+      LOGGER.debug("Another server has listed the storage meanwhile");
+    }
+    return added;
+  }
+
+  /** Returns false if another listing was committed first. */
+  private boolean compare(String session, Set<String> added) throws IOException {
     Map<String, String> first = store.list();
     MetadataView view = metadata.latest();
     Map<String, Optional<String>> found = differences(first, view);
@@ -102,11 +122,10 @@ public final class StorageListing implements MetadataListener {
     found.keySet().removeIf(id -> paths.containsKey(id) && store.exists(id, paths.get(id)));
     // A folder that is not mounted is empty.
     fence.require(session);
-    Set<String> added = Set.copyOf(Sets.difference(found.keySet(), paths.keySet()));
+    added.addAll(Sets.difference(found.keySet(), paths.keySet()));
     found.forEach((noteId, path) -> paths.compute(noteId, (id, former) -> path.orElse(null)));
     permissions.commit(paths);
-    commit(view, found);
-    return added;
+    return commit(view, found);
   }
 
   /** Returns the place of each file that differs from its path; empty for a missing file. */
@@ -125,23 +144,38 @@ public final class StorageListing implements MetadataListener {
     return found;
   }
 
-  private void commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
+  /**
+   * Each request requires that no other listing came between. That one may have added a note which
+   * a user has removed since, and the entries do not show this.
+   */
+  private boolean commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
     List<Command> commands = new ArrayList<>();
     for (String noteId : order(view.notes(), found)) {
       long version = EntryCommands.version(view.get(Keys.path(noteId)));
       commands.add(EntryCommands.found(noteId, version, found.get(noteId).orElse(null)));
     }
-    if (!follower.hasTree(view)) {
-      EntryValue value = EntryValue.lock(new LockEntry(servers.id(), ""));
-      commands.add(Command.put(new PutCommand(Keys.STORAGE_LISTED, value)));
-    }
-    for (List<Command> part : Lists.partition(commands, COMMITTED_TOGETHER)) {
+    long listed = EntryCommands.version(view.get(Keys.STORAGE_LISTED));
+    EntryValue mark = EntryValue.lock(new LockEntry(servers.id(), ""));
+    for (int from = 0; from < commands.size() || listed == 0; from += COMMITTED_TOGETHER) {
+      int to = Math.min(from + COMMITTED_TOGETHER, commands.size());
+      List<Command> part = new ArrayList<>(commands.subList(from, to));
+      // The tree exists only when the first listing is complete.
+      boolean marks = listed > 0 || to == commands.size();
+      part.add(
+          marks
+              ? EntryCommands.set(Keys.STORAGE_LISTED, listed, mark)
+              : EntryCommands.requireAbsent(Keys.STORAGE_LISTED));
       Result result = Blocking.await(metadata.commit(part));
-      if (result.getCode() != ResultCode.OK) {
-        throw new IOException("The tree of notes was not changed: " + result.getMessage());
+      if (result.getCode() == ResultCode.CONFLICT) {
+        return false;
       }
+      if (result.getCode() != ResultCode.OK) {
+        throw new IOException("The tree of notes was not changed: " + result.getCode());
+      }
+      listed = marks ? result.getIndex() : 0;
       follower.follow(result.getIndex());
     }
+    return true;
   }
 
   /** Puts each note after the one whose path it takes, unless they take each other's. */
@@ -160,8 +194,12 @@ public final class StorageListing implements MetadataListener {
 
   /** Returns the path of a note's file while the metadata has no tree. */
   public Optional<String> find(String noteId) throws IOException {
-    if (follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
+    if (!missing.contains(noteId)
+        && follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
       show();
+      if (follower.path(noteId).isEmpty()) {
+        missing.add(noteId);
+      }
     }
     return follower.path(noteId);
   }
@@ -178,8 +216,10 @@ public final class StorageListing implements MetadataListener {
     Map<String, String> listing = new HashMap<>(store.list());
     if (!listing.keySet().containsAll(follower.paths().keySet())) {
       // Zeppelin deletes the file of a note before it renames the new one.
+      Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       listing.putAll(store.list());
     }
+    missing.clear();
     follower.show(listing);
   }
 

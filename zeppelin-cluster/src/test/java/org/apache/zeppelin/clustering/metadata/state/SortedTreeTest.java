@@ -58,6 +58,13 @@ public class SortedTreeTest {
     }
   }
 
+  private static <K extends Comparable<K>> Set<K> differences(
+      SortedTree<K, String> one, SortedTree<K, String> other) {
+    Set<K> keys = new TreeSet<>();
+    one.differences(other, keys::add);
+    return keys;
+  }
+
   @Test
   public void differencesAreTheKeysWithOtherValuesOrNone() {
     Random random = new Random(1);
@@ -74,8 +81,8 @@ public class SortedTreeTest {
           expected.add(key);
         }
       }
-      assertEquals(expected, tree.differences(before));
-      assertEquals(expected, before.differences(tree));
+      assertEquals(expected, differences(tree, before));
+      assertEquals(expected, differences(before, tree));
     }
   }
 
@@ -106,7 +113,7 @@ public class SortedTreeTest {
     CountingKey key = new CountingKey(12_345, comparisons);
     for (SortedTree<CountingKey, String> next : List.of(tree.put(key, "next"), tree.remove(key))) {
       comparisons.set(0);
-      assertEquals(1, next.differences(tree).size());
+      assertEquals(1, differences(next, tree).size());
       assertTrue(comparisons + " comparisons", comparisons.get() < 1_000);
     }
   }

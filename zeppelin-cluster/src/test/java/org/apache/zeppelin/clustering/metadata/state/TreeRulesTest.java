@@ -411,6 +411,10 @@ public class TreeRulesTest {
             new PutCommand(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", "")))));
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Map.of(), paths());
-    assertEquals(Set.of(Keys.permission("1")), log.state.versions("").keySet());
+    assertEquals(Set.of(Keys.file("1"), Keys.permission("1")), log.state.versions("").keySet());
+    assertEquals(
+        "the path for a file that has not followed",
+        List.of("/x"),
+        log.state.get(Keys.file("1")).orElseThrow().getValue().getFile().getPlaces());
   }
 }

@@ -231,13 +231,6 @@ public class StorageListingTest {
     assertEquals(Map.of("1", "/x_1", "2", "/x"), list);
   }
 
-  /** Zeppelin lists a file such as "notes_.zpln". */
-  @Test
-  public void aFileWithoutAnIdIsLeftOut() throws IOException {
-    reload(Map.of("", "/notes", "1", "/x"));
-    assertEquals(Map.of("1", "/x"), list);
-  }
-
   @Test
   public void aFolderThatIsNoLongerMountedRemovesNoNote() throws IOException {
     reload(Map.of("1", "/x"));

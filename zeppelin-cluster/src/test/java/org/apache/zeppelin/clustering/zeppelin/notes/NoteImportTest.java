@@ -182,6 +182,7 @@ public class NoteImportTest {
         .thenAnswer(call -> CompletableFuture.completedFuture(commit(call.getArgument(0))));
     when(claimer.whileUnused(anyCollection(), any()))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
+    when(claimer.helping(any())).thenReturn(Runnable::run);
     commit(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     imports = create(SERVER, storage, notes, 0);
     toImport(Map.of(SERVER, 2));

@@ -140,6 +140,14 @@ public class RepoFilesTest {
     assertEquals(List.of("Move note 1 to /y"), history("1", "/y"));
   }
 
+  /** No key of the metadata can have an empty id. */
+  @Test
+  public void aFileWithoutAnIdIsNotListed() throws IOException {
+    directory.write("", "/notes", "text");
+    directory.write("1", "/x", "text");
+    assertEquals(Map.of("1", "/x"), files.list());
+  }
+
   @Test
   public void theFileIsFoundAtEachPlaceWhereACrashCanLeaveIt() throws IOException {
     for (String place : List.of("/x", "/y", "/z")) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -106,14 +108,17 @@ public class TreeActionsTest {
             mock(RemoteBrowser.Factory.class),
             call -> null,
             retrying,
-            new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000),
+            new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
             "test",
             System::nanoTime);
     StorageListing listing =
         new StorageListing(
             metadata, servers, follower, directory.fence, directory.files, paths -> {});
     listing.reload();
-    files = new SharedFiles(metadata, follower, listing, openNotes, directory.files, Runnable::run);
+    // Without the hooks, the storage names a file by the path in memory, like a remote one.
+    RepoFiles store = spy(directory.files);
+    doReturn(false).when(store).areFenced();
+    files = new SharedFiles(metadata, follower, listing, openNotes, store, Runnable::run);
     ClusterTree tree = new ClusterTree(metadata, servers, follower, openNotes, retrying, MAX_NOTES);
     actions = new TreeActions(local, tree, Optional.of(files), storage, member);
   }
