@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.tree;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -148,15 +150,10 @@ public final class StorageListing implements MetadataListener {
    */
   private boolean commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
     List<Command> commands = new ArrayList<>();
-    // Missing files come first, because others can have their paths.
-    found.entrySet().stream()
-        .sorted(Comparator.comparing(file -> file.getValue().isPresent()))
-        .forEach(
-            file -> {
-              long version = EntryCommands.version(view.get(Keys.path(file.getKey())));
-              commands.add(
-                  EntryCommands.found(file.getKey(), version, file.getValue().orElse(null)));
-            });
+    for (String noteId : order(view.notes(), found)) {
+      long version = EntryCommands.version(view.get(Keys.path(noteId)));
+      commands.add(EntryCommands.found(noteId, version, found.get(noteId).orElse(null)));
+    }
     long listed = EntryCommands.version(view.get(Keys.STORAGE_LISTED));
     EntryValue mark = EntryValue.lock(new LockEntry(servers.id(), ""));
     for (int from = 0; from < commands.size() || listed == 0; from += COMMITTED_TOGETHER) {
@@ -179,6 +176,20 @@ public final class StorageListing implements MetadataListener {
       follower.follow(result.getIndex());
     }
     return true;
+  }
+
+  /** Puts each note after the one whose path it takes, unless they take each other's. */
+  private static Set<String> order(NoteTree tree, Map<String, Optional<String>> found) {
+    Set<String> order = new LinkedHashSet<>();
+    for (String noteId : found.keySet()) {
+      Set<String> chain = new LinkedHashSet<>();
+      Optional<String> next = Optional.of(noteId);
+      while (next.isPresent() && !order.contains(next.get()) && chain.add(next.get())) {
+        next = found.get(next.get()).flatMap(tree::noteAt).filter(found::containsKey);
+      }
+      order.addAll(Lists.reverse(List.copyOf(chain)));
+    }
+    return order;
   }
 
   /** Returns the path of a note's file while the metadata has no tree. */
