@@ -19,7 +19,7 @@ final class Cluster {
   private static final int SERVERS = 3;
   private static final int USERS = 2;
   private static final int FIRST = Format.FIRST.number();
-  private static final int OLDER_ONE_IN = 4;
+  private static final int OLDER_ONE_IN = 8;
 
   private final Scheduler scheduler = Scheduler.current();
   private final SimulatedLog log = new SimulatedLog(scheduler);
@@ -29,10 +29,12 @@ final class Cluster {
   private final Promises promises;
   private int names;
   private boolean open;
+  private boolean upgraded;
 
   Cluster(Notes notes, Promises promises) {
     this.notes = notes;
     this.promises = promises;
+    log.listen(promises::committed);
   }
 
   void start() {
@@ -43,7 +45,11 @@ final class Cluster {
 
   /** Starts a server with the present or an older release, as during upgrades and downgrades. */
   private void start(String name) {
-    start(name, scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.UNDERSTOOD);
+    start(name, anyFormat());
+  }
+
+  private int anyFormat() {
+    return !upgraded && scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.TREE;
   }
 
   private void start(String name, int format) {
@@ -56,20 +62,28 @@ final class Cluster {
     try {
       SimulatedServer server =
           new SimulatedServer(
-              log, format, () -> upgrade(servers.get(machine.name())), promises.runs);
+              log, format, () -> upgrade(servers.get(machine.name())), promises);
       servers.put(machine.name(), server);
-      if (open) {
+      if (upgraded && format == FIRST) {
+        upgrade(server);
+      } else if (open) {
         open(server);
       }
     } catch (MetadataException e) {
       Trace.say("not started: " + e.getMessage());
-      start(machine.name(), Format.UNDERSTOOD);
+      start(machine.name(), Format.TREE);
       machine.crash();
     }
   }
 
   private void upgrade(SimulatedServer server) {
-    restart(server, Format.UNDERSTOOD);
+    restart(server, Format.TREE);
+  }
+
+  /** Restarts the servers of the older release with the present one. */
+  void upgrade() {
+    upgraded = true;
+    List.copyOf(servers.values()).stream().filter(SimulatedServer::isOlder).forEach(this::upgrade);
   }
 
   boolean complete() {
@@ -105,7 +119,7 @@ final class Cluster {
 
   /** Ends the process of a server and starts a new one. */
   void restart(SimulatedServer server) {
-    restart(server, scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.UNDERSTOOD);
+    restart(server, anyFormat());
   }
 
   private void restart(SimulatedServer server, int format) {

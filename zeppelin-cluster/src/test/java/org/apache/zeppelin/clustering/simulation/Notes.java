@@ -4,65 +4,99 @@ package org.apache.zeppelin.clustering.simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
-/** The notes of a simulation. One note stays in each folder, and users move the others. */
+/** The notes of a simulation. Anchors run and are never removed. Other notes come and go. */
 final class Notes {
 
-  private static final int FOLDERS = 3;
+  /** Only this folder is removed. */
+  static final String TRASH = "/trash";
+
+  /** The ids of files that an administrator puts into the storage begin with this. */
+  static final String OUTSIDE = "x";
+
+  private static final int ANCHORS = 3;
+  private static final int FOLDERS = 4;
   private static final int OTHERS = 6;
   private static final String ANCHOR = "a";
-  private static final String OTHER = "n";
 
   private final Scheduler scheduler = Scheduler.current();
+  private final List<String> others = new ArrayList<>();
+  private int ids;
 
-  /** Writes the notes to the storage. */
+  /** Writes the first notes to the storage. */
   void create() {
-    for (int i = 0; i < FOLDERS; i++) {
-      create(ANCHOR + i, i);
+    for (int i = 0; i < ANCHORS; i++) {
+      write(ANCHOR + i);
     }
     for (int i = 0; i < OTHERS; i++) {
-      create(OTHER + i, i % FOLDERS);
+      addFile();
     }
   }
 
-  private static void create(String noteId, int folder) {
-    Path file = SimulatedTree.file(noteId, "/folder" + folder + "/" + noteId);
+  /** Adds a file as an administrator does. */
+  void addFile() {
+    String noteId = OUTSIDE + ids++;
+    write(noteId);
+    use(noteId);
+  }
+
+  private void write(String noteId) {
+    Path file = SimulatedFiles.file(noteId, folder() + "/" + name(noteId));
     try {
       Files.createDirectories(file.getParent());
       Files.write(file, new byte[0]);
     } catch (IOException e) {
-      throw new IllegalStateException(e);
+      Trace.say("a server has deleted the empty folder of " + file);
     }
   }
 
-  int count() {
-    return FOLDERS + OTHERS;
+  String newId() {
+    return "n" + ids++;
   }
 
-  /** A random note that stays in its folder. */
+  /** Lets users work with a further note instead of the oldest one, so that they meet in few. */
+  void use(String noteId) {
+    others.add(noteId);
+    if (others.size() > OTHERS) {
+      others.remove(0);
+    }
+  }
+
   String anchor() {
-    return ANCHOR + scheduler.random(FOLDERS);
+    return ANCHOR + scheduler.random(ANCHORS);
   }
 
-  /** A random note that users move. It may have been removed. */
+  /** A random note that is no anchor. It may have been removed. */
+  String other() {
+    return others.get(scheduler.random(others.size()));
+  }
+
   String any() {
-    return OTHER + scheduler.random(OTHERS);
+    return scheduler.random(3) == 0 ? anchor() : other();
   }
 
-  /** Whether users may remove the note. Half of the notes that they move are never removed. */
-  boolean mayGo(String noteId) {
-    return noteId.charAt(1) - '0' >= OTHERS / 2;
+  /** A random folder outside the trash. */
+  String folder() {
+    return "/f" + scheduler.random(FOLDERS) + (scheduler.random(FOLDERS) == 0 ? "/sub" : "");
+  }
+
+  /** Returns the unique name, or sometimes one that other notes have too. */
+  String name(String unique) {
+    return !unique.startsWith(ANCHOR) && scheduler.random(4) == 0 ? "same" : unique;
   }
 
   /** The path of each note in the storage, by id. */
   Map<String, String> stored() {
     Map<String, String> paths = new TreeMap<>();
-    for (Path file : scheduler.disk().files(SimulatedTree.ROOT).keySet()) {
-      if (file.toString().endsWith(".zpln")) {
-        paths.put(SimulatedTree.noteId(file), SimulatedTree.path(file));
+    for (Path file : scheduler.disk().files(SimulatedFiles.ROOT).keySet()) {
+      if (SimulatedFiles.isNote(file)) {
+        paths.put(SimulatedFiles.noteId(file), SimulatedFiles.path(file));
       }
     }
     return paths;

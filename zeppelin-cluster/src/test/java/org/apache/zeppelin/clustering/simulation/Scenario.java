@@ -3,9 +3,12 @@ package org.apache.zeppelin.clustering.simulation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
@@ -18,6 +21,11 @@ public final class Scenario implements LongConsumer {
 
   private static final long CALM_SECONDS = 120;
 
+  /** Enough for an election, but too short for the end of a session. */
+  private static final long COMMIT_SECONDS = 4;
+
+  private static final int STEPS_OF_A_CHANGE = 30;
+
   private final Scheduler scheduler = Scheduler.current();
   private final Notes notes = new Notes();
   private final Promises promises = new Promises();
@@ -26,15 +34,21 @@ public final class Scenario implements LongConsumer {
 
   @Override
   public void accept(long steps) {
-    scheduler.disk().listen(promises::stored);
+    scheduler.disk().listen(promises::stored, promises::deleted);
     notes.create();
     cluster.start();
     await("a server has not started", cluster::complete);
     cluster.log().start();
-    await("a server has no list of notes", () -> all(notes.stored()));
+    if (cluster.servers().stream().noneMatch(SimulatedServer::isOlder)) {
+      await("the cluster has no tree", promises::hasTree);
+      changeBesideAPausedServer();
+    }
     cluster.open();
     while (scheduler.steps() < steps) {
       faults.next();
+      if (scheduler.steps() > steps / 2) {
+        cluster.upgrade();
+      }
     }
     faults.end();
     Trace.say("no more faults");
@@ -49,8 +63,57 @@ public final class Scenario implements LongConsumer {
       }
       scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
     }
-    Map<String, String> stored = notes.stored();
-    await("a server's list of notes differs from the storage: " + stored, () -> all(stored));
+    awaitNone(Keys.DRAFT_PREFIX);
+    awaitNone(Keys.FILE_PREFIX);
+    // The file of a draft whose server was lost is in the tree after a reload.
+    SimulatedServer first = cluster.servers().iterator().next();
+    first.machine().start(() -> first.attempt(() -> first.zeppelin().reloadAll()));
+    await("a server's list of notes differs from the storage", this::allListTheStorage);
+    awaitNone(Keys.FILE_PREFIX);
+    awaitNone(Keys.NOTE_PREFIX);
+  }
+
+  /** Pauses a server during its change of a folder, and lets another one change the same folder. */
+  private void changeBesideAPausedServer() {
+    List<SimulatedServer> servers = List.copyOf(cluster.servers());
+    SimulatedServer paused = servers.get(0);
+    SimulatedServer other = servers.get(1);
+    AtomicBoolean begun = new AtomicBoolean();
+    AtomicBoolean done = new AtomicBoolean();
+    paused
+        .machine()
+        .start(
+            () -> {
+              begun.set(true);
+              paused.attempt(() -> paused.zeppelin().moveFolder("/f0", "/f1", Optional.empty()));
+            });
+    await("a thread has not started", begun::get);
+    long last = scheduler.steps() + scheduler.random(STEPS_OF_A_CHANGE);
+    await("no thread runs", () -> scheduler.steps() >= last);
+    paused.machine().suspend(false);
+    other
+        .machine()
+        .start(
+            () ->
+                done.set(
+                    other.attempt(
+                        () -> {
+                          other.zeppelin().create(notes.newId(), "/f1/new", "first");
+                          other.zeppelin().moveFolder("/f1", "/other", Optional.empty());
+                        })));
+    if (!scheduler.await(done::get, TimeUnit.SECONDS.toNanos(COMMIT_SECONDS))) {
+      scheduler.broken("A change of the tree waits for a paused server");
+    }
+    paused.machine().resume();
+  }
+
+  private void awaitNone(String prefix) {
+    for (int seconds = 0; !promises.newest().versions(prefix).isEmpty(); seconds++) {
+      if (seconds == CALM_SECONDS) {
+        scheduler.broken("Entries are never deleted: " + promises.newest().versions(prefix));
+      }
+      scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
+    }
   }
 
   private boolean allRunsEnded() {
@@ -58,9 +121,9 @@ public final class Scenario implements LongConsumer {
         .allMatch(server -> promises.runs.allEnded(server.runs()));
   }
 
-  /** Whether all servers have this list of notes. */
-  private boolean all(Map<String, String> list) {
-    return cluster.servers().stream().allMatch(server -> server.list().all().equals(list));
+  private boolean allListTheStorage() {
+    Map<String, String> stored = notes.stored();
+    return cluster.servers().stream().allMatch(server -> server.zeppelin().paths().equals(stored));
   }
 
   private void await(String otherwise, BooleanSupplier condition) {

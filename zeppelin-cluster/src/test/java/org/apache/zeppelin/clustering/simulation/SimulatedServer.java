@@ -5,19 +5,32 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.access.Permissions;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.notes.NoteSettings;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.OwnerLocks;
-import org.apache.zeppelin.clustering.notes.PathLocks;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
+import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
+import org.apache.zeppelin.clustering.notes.tree.StorageListing;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
@@ -35,22 +48,23 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Network;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.simulation.schedule.Trace;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /** A simulated server: production classes, connected as in {@code ClusterMember}. */
 final class SimulatedServer {
 
   private static final String RELEASE = "simulated";
   private static final int PORT = 6000;
-  private static final long WAIT_MILLIS = 10_000;
+  private static final long CHECK_MILLIS = 500;
   private static final long IDLE_MILLIS = 10_000;
 
   private final Machine machine = Scheduler.here();
-  private final SimulatedTree list;
+  private final boolean older;
   private final SimulatedZeppelin zeppelin;
-  private final Servers servers;
-  private final ClusterTree tree;
   private final OpenNotes openNotes;
   private final RunCoordinator runs;
+  private boolean loaded;
 
   /**
    * Starts a server on the machine of the calling thread.
@@ -59,7 +73,8 @@ final class SimulatedServer {
    * @param stopped called when its metadata can no longer take part
    * @throws MetadataException if the metadata already has a higher format
    */
-  SimulatedServer(SimulatedLog log, int format, Runnable stopped, RunPromises promises) {
+  SimulatedServer(SimulatedLog log, int format, Runnable stopped, Promises promises) {
+    older = format < Format.TREE;
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
@@ -68,7 +83,7 @@ final class SimulatedServer {
     SimulatedMetadata metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
     ServerIdentity identity =
         new ServerIdentity(id, host, PORT, PORT, machine.nanos(), List.of(), RELEASE, 1, 0);
-    servers =
+    Servers servers =
         new Servers(
             metadata, identity, settings, () -> new ResourceSample(1, 0, 1, 0), new ElapsedTime());
     RetryQueue retries =
@@ -76,26 +91,19 @@ final class SimulatedServer {
             MetadataSettings.builder()
                 .serverId(id)
                 .servers(List.of(id))
-                .storageDir(SimulatedTree.ROOT)
+                .storageDir(SimulatedFiles.ROOT)
                 .build(),
             metadata::commit);
     StorageFence fence = new StorageFence(metadata);
-    fence.add(SimulatedTree.ROOT);
-    PathLocks paths = new PathLocks(System::nanoTime);
+    fence.add(SimulatedFiles.ROOT);
     Peers peers = new Peers(metadata, new RpcClients(RpcClientSettings.defaults()));
-    list = new SimulatedTree(this::listChanged);
-    zeppelin = new SimulatedZeppelin(list, paths, WAIT_MILLIS);
-    tree =
-        new ClusterTree(
-            metadata,
-            servers,
-            list,
-            fence,
-            paths,
-            new OwnerLocks(metadata, peers, paths, WAIT_MILLIS, System::nanoTime),
-            retries::submit,
-            WAIT_MILLIS,
-            System::nanoTime);
+    SimulatedFiles store = new SimulatedFiles(fence);
+    SimulatedTree list = new SimulatedTree(store.list(), this::listChanged);
+    TreeFollower follower = new TreeFollower(metadata, list, true);
+    StorageListing listing =
+        new StorageListing(
+            metadata, servers, follower, fence, store, paths -> adopt(metadata, paths.keySet()));
+    zeppelin = new SimulatedZeppelin(list, follower, listing, promises);
     openNotes =
         new OpenNotes(
             metadata,
@@ -103,7 +111,6 @@ final class SimulatedServer {
             peers,
             zeppelin,
             fence,
-            paths,
             new NoBrowsers(),
             zeppelin::handle,
             retries::submit,
@@ -114,17 +121,44 @@ final class SimulatedServer {
         new RunCoordinator(
             metadata,
             servers,
-            new SimulatedRuns(zeppelin, openNotes.owners(), promises),
+            new SimulatedRuns(zeppelin, openNotes.owners(), promises.runs),
             retries::submit,
             Integer.MAX_VALUE);
-    runs.addListener(promises::ended);
-    zeppelin.use(tree, openNotes, runs);
+    runs.addListener(promises.runs::ended);
+    ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
+    SharedFiles files = new SharedFiles(metadata, follower, listing, openNotes, store, timer);
+    zeppelin.use(
+        new ClusterTree(metadata, servers, follower, openNotes, retries::submit, Integer.MAX_VALUE),
+        files,
+        new Permissions(metadata, servers, openNotes.owners(), noteId -> {}),
+        openNotes,
+        runs);
     sessions.start(metadata);
-    tree.start();
+    List.of(follower, listing, files).forEach(metadata::watch);
+    follower.follow();
+    Runnable check =
+        () -> {
+          if (servers.session().isPresent()) {
+            files.check();
+            loaded = loaded || metadata.local().format().number() >= Format.TREE && attempt(listing::reload);
+          }
+        };
+    DaemonThreads.repeat(timer, check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     openNotes.start();
     runs.start();
     network.serve(host, machine, openNotes.rpc());
     servers.start();
+  }
+
+  /** Makes the notes without permissions public. */
+  private static void adopt(Metadata metadata, Set<String> noteIds) {
+    EntryValue open = EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
+    for (String noteId : noteIds) {
+      String key = Keys.permission(noteId);
+      if (metadata.local().get(key).isEmpty()) {
+        Blocking.await(metadata.commit(List.of(EntryCommands.set(key, 0, open))));
+      }
+    }
   }
 
   private static Probe.Outcome probe(Network network, String host) {
@@ -144,8 +178,13 @@ final class SimulatedServer {
     return machine;
   }
 
-  SimulatedTree list() {
-    return list;
+  /** True if this server has a release without the tree. */
+  boolean isOlder() {
+    return older;
+  }
+
+  SimulatedZeppelin zeppelin() {
+    return zeppelin;
   }
 
   Runs runs() {
@@ -174,16 +213,16 @@ final class SimulatedServer {
     }
   }
 
-  /**
-   * Renames the folder of a note for a user of this server. Returns false if the user gets an
-   * error.
-   */
-  boolean renameFolder(String noteId, String name) {
+  /** Executes an action that is not forwarded. Returns false if the user gets an error. */
+  boolean attempt(OwnerAction action) {
     try {
-      zeppelin.steps().renameFolder(noteId, name);
+      action.run();
       return true;
-    } catch (IOException e) {
+    } catch (IOException | MetadataException e) {
+      Trace.say("error: " + e.getMessage());
       return false;
+    } finally {
+      openNotes.requests().handled();
     }
   }
 

@@ -8,22 +8,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import org.apache.zeppelin.clustering.notes.ClusterTree;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.access.Permissions;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.PathLocks;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
+import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
+import org.apache.zeppelin.clustering.notes.tree.StorageListing;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /**
  * Simulates the parts of Zeppelin that notes need. Notes are in memory and are saved after each
- * edit. The text of a note consists of the number of each user's last edit.
+ * edit. It changes the tree as {@code TreeActions} does. The text of a note consists of the number of each user's last edit.
  */
 final class SimulatedZeppelin implements LocalNotes {
 
+  static final String READ = "GET";
+  static final String SHARE = "PATCH";
   static final String EDIT = "PUT";
   static final String MOVE = "POST";
   static final String REMOVE = "DELETE";
@@ -31,12 +41,14 @@ final class SimulatedZeppelin implements LocalNotes {
   private static final int FAILED = 500;
 
   private final SimulatedTree list;
-  private final PathLocks paths;
-  private final long waitMillis;
+  private final TreeFollower follower;
+  private final StorageListing listing;
+  private final Promises promises;
   private final Map<String, Text> memory = new TreeMap<>();
   private ClusterTree tree;
+  private SharedFiles files;
+  private Permissions permissions;
   private OpenNotes openNotes;
-  private TreeSteps steps;
   private RunCoordinator runs;
 
   /** A note in memory. Each reload creates a new object. */
@@ -49,17 +61,25 @@ final class SimulatedZeppelin implements LocalNotes {
     }
   }
 
-  SimulatedZeppelin(SimulatedTree list, PathLocks paths, long waitMillis) {
+  SimulatedZeppelin(
+      SimulatedTree list, TreeFollower follower, StorageListing listing, Promises promises) {
     this.list = list;
-    this.paths = paths;
-    this.waitMillis = waitMillis;
+    this.follower = follower;
+    this.listing = listing;
+    this.promises = promises;
   }
 
-  void use(ClusterTree clusterTree, OpenNotes notes, RunCoordinator coordinator) {
-    runs = coordinator;
+  void use(
+      ClusterTree clusterTree,
+      SharedFiles sharedFiles,
+      Permissions rights,
+      OpenNotes notes,
+      RunCoordinator coordinator) {
     tree = clusterTree;
+    files = sharedFiles;
+    permissions = rights;
     openNotes = notes;
-    steps = new TreeSteps(tree, list, openNotes);
+    runs = coordinator;
   }
 
   /** Executes a user's call on the server that owns the note. */
@@ -68,7 +88,7 @@ final class SimulatedZeppelin implements LocalNotes {
       openNotes.owners().requireOwned(call.getNoteId());
       handle(call.getNoteId(), call);
       return answer(OK, "");
-    } catch (IOException e) {
+    } catch (IOException | MetadataException e) {
       return answer(FAILED, e.getMessage());
     }
   }
@@ -80,14 +100,69 @@ final class SimulatedZeppelin implements LocalNotes {
         text.edits.merge(call.getUser(), Long.parseLong(call.getPath()), Math::max);
         save(noteId, text);
         break;
+      case READ:
+        // The argument is an index of the log. Until it has that, an owner shows a removed note.
+        follower.follow(Long.parseLong(call.getPath()));
+        text(noteId);
+        break;
+      case SHARE:
+        Set<String> owners = call.getPath().isEmpty() ? Set.of() : Set.of(call.getPath());
+        permissions.change(noteId, former -> former.with(Permission.Kind.OWNERS, owners));
+        break;
       case MOVE:
-        String[] target = call.getPath().split("/");
-        steps.moveNote(noteId, target[0], target[1]);
+        tree.moveNote(noteId, call.getPath());
+        moveFile(noteId);
         break;
       default:
-        text(noteId).removed = true;
-        steps.removeNote(noteId);
+        tree.removeNote(noteId);
+        moveFile(noteId);
     }
+  }
+
+  private void moveFile(String noteId) {
+    try {
+      files.use(noteId, path -> path);
+    } catch (IOException e) {
+      Trace.say("the file follows later: " + e.getMessage());
+    }
+  }
+
+  /** Adds a note with edit 0 of the user, and saves it. */
+  void create(String noteId, String path, String user) throws IOException {
+    Text text = new Text(new TreeMap<>(Map.of(user, 0L)));
+    tree.add(
+        noteId,
+        path,
+        session -> permissions.ofNew(session, noteId, Permission.PUBLIC),
+        () -> memory.put(noteId, text));
+    save(noteId, text);
+  }
+
+  void moveFolder(String from, String to, Optional<Set<String>> actor) throws IOException {
+    synchronized (locksAllServers() ? promises : new Object()) {
+      tree.moveFolder(from, to, actor);
+    }
+    files.folderChanged();
+  }
+
+  /** A test disables this method, which then returns true. */
+  private static boolean locksAllServers() {
+    return false;
+  }
+
+  void removeFolder(String folder, Optional<Set<String>> actor) throws IOException {
+    tree.removeFolder(folder, actor);
+    files.folderChanged();
+  }
+
+  /** Compares the tree with the storage. */
+  void reloadAll() throws IOException {
+    listing.reload();
+  }
+
+  /** This server's list of notes. */
+  Map<String, String> paths() {
+    return list.paths();
   }
 
   private static RestAnswer answer(int status, String text) {
@@ -97,7 +172,7 @@ final class SimulatedZeppelin implements LocalNotes {
   Text text(String noteId) throws IOException {
     synchronized (memory) {
       Text text = memory.get(noteId);
-      if (text == null) {
+      if (text == null || !listed(noteId)) {
         throw new IOException("No such note " + noteId);
       }
       return text;
@@ -105,26 +180,26 @@ final class SimulatedZeppelin implements LocalNotes {
   }
 
   void save(String noteId, Text text) throws IOException {
-    if (tree.changing()) {
-      paths.enter(noteId);
-    } else if (!paths.enter(noteId, waitMillis)) {
-      throw new IOException("The folder of the note is being moved");
-    }
-    try {
-      write(noteId, text);
-    } finally {
-      paths.exit(noteId);
-    }
+    files.use(
+        noteId,
+        path -> {
+          write(noteId, file(noteId, path), text);
+          return null;
+        });
+    files.written(noteId);
   }
 
-  /** Writes one note at a time, like Zeppelin's storage. */
-  private synchronized void write(String noteId, Text text) throws IOException {
-    Path file = SimulatedTree.file(noteId, list.path(noteId));
+  private static Path file(String noteId, Optional<String> path) throws IOException {
+    return SimulatedFiles.file(
+        noteId, path.orElseThrow(() -> new IOException("The note was removed")));
+  }
+
+  private void write(String noteId, Path file, Text text) throws IOException {
     openNotes
         .writer()
         .write(
             noteId,
-            SimulatedTree.ROOT,
+            SimulatedFiles.ROOT,
             file,
             () -> {
               if (text.removed) {
@@ -151,47 +226,34 @@ final class SimulatedZeppelin implements LocalNotes {
     return edits;
   }
 
-  TreeSteps steps() {
-    return steps;
-  }
-
   @Override
   public boolean exists(String noteId) {
+    if (!listed(noteId)) {
+      follower.catchUp();
+    }
     return listed(noteId);
   }
 
   @Override
   public boolean listed(String noteId) {
-    return list.has(noteId);
+    return paths().containsKey(noteId);
   }
 
   @Override
   public void followed(long index) {
-    tree.follower().followed(index);
+    follower.follow(index);
   }
 
   @Override
-  public void reload(String noteId, long index) throws IOException {
-    tree.follower().claimed(noteId, index);
-    try {
-      reload(noteId);
-    } catch (IOException e) {
-      if (!paths.enter(noteId, waitMillis)) {
-        throw e;
-      }
-      paths.exit(noteId);
-      reload(noteId);
-    }
-  }
-
-  private void reload(String noteId) throws IOException {
+  public void reload(String noteId) throws IOException {
     synchronized (memory) {
       Text old = memory.remove(noteId);
       if (old != null) {
         old.removed = true;
       }
     }
-    Text text = new Text(decode(Files.readAllBytes(SimulatedTree.file(noteId, list.path(noteId)))));
+    Text text = new Text(decode(Files.readAllBytes(file(noteId, files.find(noteId)))));
+    promises.taken(noteId);
     synchronized (memory) {
       memory.put(noteId, text);
     }

@@ -29,6 +29,11 @@ public class SimulationTest {
     return last;
   }
 
+  private static void assertFinds(String defect, String... without) throws Exception {
+    String failure = last(without).failure.map(Throwable::toString).orElse("no failure");
+    assertTrue(failure, failure.matches("(?s).*(" + defect + ").*"));
+  }
+
   @Category(Slow.class)
   @Test
   public void guaranteesHoldDuringFaults() throws Exception {
@@ -38,19 +43,36 @@ public class SimulationTest {
   }
 
   @Test
+  public void findsTwoNotesAtOnePath() throws Exception {
+    assertFinds("Two notes have the path ", "TreeIndex.noteAt");
+  }
+
+  @Test
+  public void findsAChangeThatWaitsForAnother() throws Exception {
+    assertFinds(" waits for a paused server", "SimulatedZeppelin.locksAllServers");
+  }
+
+  @Test
   public void findsWritesOfAFormerOwner() throws Exception {
-    String failure =
-        last("StorageFence.revokeEnded").failure.map(Throwable::toString).orElse("no failure");
-    // It overwrites an edit, or writes the note to a path from which it was moved.
-    assertTrue(failure, failure.matches("(?s).*( is lost, the file has | has two files: ).*"));
+    assertFinds(" by a server that does not own it", "StorageFence.revokeEnded");
+  }
+
+  @Test
+  public void findsARemovedNoteThatCanBeRead() throws Exception {
+    assertFinds(" was removed, but can be read", "TreeRules.remove");
+  }
+
+  @Test
+  public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
+    // A note is saved at its new path, although its file has not left the former one.
+    assertFinds(
+        " is lost, the file has | has two files: ", "SimulatedFiles.move", "Promises.checkPlace");
   }
 
   @Category(Slow.class)
   @Test
   public void findsAParagraphThatTheNextOwnerRepeats() throws Exception {
-    String failure = last("RunDriver.resume").failure.map(Throwable::toString).orElse("no failure");
-
-    assertTrue(failure, failure.contains(" runs twice: "));
+    assertFinds(" runs twice: ", "RunDriver.resume");
   }
 
   @Category(Slow.class)

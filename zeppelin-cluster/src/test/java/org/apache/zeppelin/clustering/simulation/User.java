@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -13,14 +14,12 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 final class User implements Runnable {
 
   private static final int PERCENT = 100;
-  private static final int MOVES = 10;
-  private static final int FOLDERS = 5;
-  private static final int RUNS = 10;
   private static final int CANCEL_ONE_IN = 8;
   private static final int PAUSE_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(2_000);
 
   private final Scheduler scheduler = Scheduler.current();
   private final SimulatedServer server;
+  private final SimulatedZeppelin zeppelin;
   private final String name;
   private final Notes notes;
   private final Promises promises;
@@ -31,6 +30,7 @@ final class User implements Runnable {
 
   User(SimulatedServer server, String name, Notes notes, Promises promises) {
     this.server = server;
+    this.zeppelin = server.zeppelin();
     this.name = name;
     this.notes = notes;
     this.promises = promises;
@@ -47,16 +47,33 @@ final class User implements Runnable {
 
   private void act() {
     int kind = scheduler.random(PERCENT);
-    String noteId = notes.any();
-    if (kind < MOVES) {
-      move(noteId);
-    } else if (kind < MOVES + FOLDERS) {
-      renameFolder(notes.anchor());
-    } else if (kind < MOVES + FOLDERS + RUNS) {
+    if (kind < 10) {
+      move(notes.any(), notes.folder());
+    } else if (kind < 13) {
+      move(notes.other(), Notes.TRASH);
+    } else if (kind < 23) {
+      moveFolder(notes.any(), notes.folder(), actor());
+    } else if (kind < 25) {
+      tell("empty the trash", server.attempt(() -> zeppelin.removeFolder(Notes.TRASH, actor())));
+    } else if (kind < 28) {
+      remove(notes.other());
+    } else if (kind < 33) {
+      create(notes.newId());
+    } else if (kind < 38) {
+      reload();
+    } else if (kind < 41) {
+      share(notes.any());
+    } else if (kind < 51) {
       startOrCancel(notes.anchor());
-    } else if (kind == PERCENT - 1 && notes.mayGo(noteId)) {
-      remove(noteId);
-    } else if (!promises.isRemoved(noteId)) {
+    } else {
+      use(notes.any());
+    }
+  }
+
+  private void use(String noteId) {
+    if (promises.isRemoved(noteId)) {
+      readRemoved(noteId);
+    } else {
       edit(noteId);
     }
   }
@@ -89,31 +106,60 @@ final class User implements Runnable {
     }
   }
 
-  private boolean move(String noteId) {
-    String anchor = notes.anchor();
-    String title = name + "-" + ++number;
-    promises.naming(noteId, title);
-    boolean moved = server.call(name, noteId, SimulatedZeppelin.MOVE, anchor + "/" + title);
-    if (tell("move " + noteId + " beside " + anchor + " as " + title, moved)) {
-      promises.named(noteId, title);
+  private void create(String noteId) {
+    String path = notes.folder() + "/" + notes.name(noteId);
+    if (tell("create " + noteId, server.attempt(() -> zeppelin.create(noteId, path, name)))) {
+      promises.saved(noteId, name, 0);
     }
-    return moved;
+    notes.use(noteId);
   }
 
-  private boolean renameFolder(String anchor) {
-    String folder = name + "-" + ++number;
-    promises.naming(anchor + "/", folder);
-    boolean renamed = server.renameFolder(anchor, folder);
-    if (tell("rename the folder of " + anchor + " to " + folder, renamed)) {
-      promises.named(anchor + "/", folder);
+  private void move(String noteId, String folder) {
+    String path = folder + "/" + notes.name(name + "-" + ++number);
+    if (tell("move " + noteId, server.call(name, noteId, SimulatedZeppelin.MOVE, path))) {
+      promises.moved(noteId, path);
     }
-    return renamed;
+  }
+
+  /** Moves the top folder of a note. */
+  private boolean moveFolder(String noteId, String to, Optional<Set<String>> actor) {
+    String path = zeppelin.paths().getOrDefault(noteId, "/missing/");
+    String from = path.substring(0, path.indexOf('/', 1));
+    return tell(
+        "move " + from + " to " + to, server.attempt(() -> zeppelin.moveFolder(from, to, actor)));
+  }
+
+  /** Empty for an administrator. */
+  private Optional<Set<String>> actor() {
+    return scheduler.random(2) == 0 ? Optional.empty() : Optional.of(Set.of(team()));
+  }
+
+  private String team() {
+    return "team" + scheduler.random(2);
+  }
+
+  private void share(String noteId) {
+    String owner = scheduler.random(2) == 0 ? "" : team();
+    tell("share " + noteId, server.call(name, noteId, SimulatedZeppelin.SHARE, owner));
+  }
+
+  private void reload() {
+    if (scheduler.random(3) == 0) {
+      notes.addFile();
+    }
+    tell("reload", server.attempt(zeppelin::reloadAll));
   }
 
   private void remove(String noteId) {
-    promises.removing(noteId);
     if (tell("remove " + noteId, server.call(name, noteId, SimulatedZeppelin.REMOVE, ""))) {
-      promises.removed(noteId);
+      readRemoved(noteId);
+    }
+  }
+
+  private void readRemoved(String noteId) {
+    String index = Long.toString(promises.newest().index());
+    if (server.call(name, noteId, SimulatedZeppelin.READ, index)) {
+      scheduler.broken("Note " + noteId + " was removed, but can be read");
     }
   }
 
@@ -138,7 +184,7 @@ final class User implements Runnable {
 
   private void succeed() {
     String anchor = notes.anchor();
-    while (!edit(anchor) || !renameFolder(anchor)) {
+    while (!edit(anchor) || !moveFolder(anchor, "/" + name + "-" + number, Optional.empty())) {
       scheduler.await(() -> false, PAUSE_NANOS);
     }
     served = true;

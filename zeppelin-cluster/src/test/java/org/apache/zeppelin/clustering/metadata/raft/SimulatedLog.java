@@ -5,13 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
@@ -31,6 +36,8 @@ public final class SimulatedLog {
   private final List<SimulatedMetadata> members = new ArrayList<>();
   private final List<LogEntryProto> records = new ArrayList<>();
   private final List<Message> answers = new ArrayList<>();
+  private BiConsumer<List<Command>, MetadataView> listener = (commands, state) -> {};
+  private MetadataState committed = MetadataState.empty();
   private MetadataState newest = MetadataState.empty();
   private SimulatedMetadata leader;
   private long term;
@@ -39,6 +46,11 @@ public final class SimulatedLog {
 
   public SimulatedLog(Scheduler scheduler) {
     this.scheduler = scheduler;
+  }
+
+  /** Sets the listener for the commands of each record and the state after them, which no server has yet. */
+  public void listen(BiConsumer<List<Command>, MetadataView> onCommit) {
+    listener = onCommit;
   }
 
   /** Adds a server. If it was restarted, it replaces its former instance. */
@@ -130,6 +142,9 @@ public final class SimulatedLog {
                 StateMachineLogEntryProto.newBuilder()
                     .setLogData(UnsafeByteOperations.unsafeWrap(record)))
             .build());
+    LogRecord decoded = Codec.decode(record, new LogRecord());
+    committed = committed.apply(decoded, term, index).state();
+    listener.accept(decoded.getRequest().getCommands(), committed);
     members.forEach(this::replicate);
     return index;
   }

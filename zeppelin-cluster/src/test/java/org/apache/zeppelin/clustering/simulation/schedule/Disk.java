@@ -8,11 +8,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Simulated file system that all servers share, with the rules of POSIX. Paths are absolute. Each
@@ -22,6 +25,7 @@ public final class Disk {
 
   private Node root = Node.directory();
   private BiConsumer<Path, byte[]> created = (file, content) -> {};
+  private Consumer<Path> deleted = path -> {};
 
   private static final class Node {
     private final Map<String, Node> children;
@@ -41,17 +45,21 @@ public final class Disk {
     }
   }
 
-  /** Sets the listener for files that are created, changed or renamed. */
-  public void listen(BiConsumer<Path, byte[]> listener) {
-    created = listener;
+  /**
+   * @param onCreation called for files that are created, changed or renamed
+   * @param onDeletion called for files and directories that are deleted
+   */
+  public void listen(BiConsumer<Path, byte[]> onCreation, Consumer<Path> onDeletion) {
+    created = onCreation;
+    deleted = onDeletion;
   }
 
   private Node find(Path path) {
-    Node node = root;
-    for (Path name : path) {
-      node = node == null || !node.isDirectory() ? null : node.children.get(name.toString());
+    try {
+      return existing(path);
+    } catch (IOException e) {
+      return null;
     }
-    return node;
   }
 
   boolean isDirectory(Path path) {
@@ -67,13 +75,20 @@ public final class Disk {
     return parent;
   }
 
+  /** As in a kernel, {@code ..} leaves only a directory that exists. */
   private Node existing(Path path) throws IOException {
+    Deque<Node> above = new ArrayDeque<>();
     Node node = root;
     for (Path name : path) {
       if (!node.isDirectory()) {
         throw new FileSystemException(path.toString(), null, "Not a directory");
       }
-      node = node.children.get(name.toString());
+      if (name.toString().equals("..")) {
+        node = above.isEmpty() ? root : above.pop();
+      } else {
+        above.push(node);
+        node = node.children.get(name.toString());
+      }
       if (node == null) {
         throw new NoSuchFileException(path.toString());
       }
@@ -138,6 +153,7 @@ public final class Disk {
       throw new DirectoryNotEmptyException(path.toString());
     }
     parent(path).children.remove(name(path));
+    deleted.accept(path.normalize());
   }
 
   /**
@@ -148,7 +164,7 @@ public final class Disk {
     Node source = parent(from);
     Node target = parent(to);
     Node moved = existing(from);
-    if (to.startsWith(from) && !to.equals(from)) {
+    if (to.startsWith(from.normalize()) && !to.equals(from.normalize())) {
       throw new FileSystemException(from.toString(), to.toString(), "Invalid argument");
     }
     Node replaced = target.children.get(name(to));

@@ -60,9 +60,11 @@ public class DiskTest {
       String name = NAMES.get(random.nextInt(NAMES.size()));
       String other = NAMES.get(random.nextInt(NAMES.size()));
       byte[] content = {(byte) step};
-      Path there = real.resolve(name);
-      Path here = simulated.resolve(name);
       int kind = random.nextInt(8);
+      // The fence renames and deletes files through another directory.
+      String detour = (kind == 3 || kind == 4) && random.nextBoolean() ? "a/c/../../" : "";
+      Path there = real.resolve(detour + name);
+      Path here = simulated.resolve(detour + name);
       String expected;
       String actual;
       switch (kind) {

@@ -35,7 +35,6 @@ public final class Scheduler {
   private long steps;
   private long switches;
   private long planned;
-  private boolean atOnce;
   private volatile boolean over;
   private volatile Throwable failure;
 
@@ -160,21 +159,10 @@ public final class Scheduler {
     tasks.add(task);
   }
 
-  /**
-   * While true, no other thread runs between the steps of the calling thread. That thread must not
-   * wait.
-   */
-  public void atOnce(boolean begin) {
-    atOnce = begin;
-  }
-
   /** Counts a step of the calling thread. Other threads may run before it continues. */
   public void step() {
     Worker worker = Worker.current();
     requireAlive(worker);
-    if (atOnce) {
-      return;
-    }
     steps++;
     nowNanos += 1 + random.nextInt(stepNanos);
     if (random.nextInt(PERCENT) < switchPercent) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.simulation.schedule;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -123,7 +124,12 @@ final class Weaver {
     private static void nothing(MethodVisitor out, String descriptor) {
       Type result = Type.getReturnType(descriptor);
       out.visitCode();
-      if (result != Type.VOID_TYPE) {
+      if (result.equals(Type.getType(Optional.class))) {
+        out.visitMethodInsn(
+            Opcodes.INVOKESTATIC, result.getInternalName(), "empty", "()" + result, false);
+      } else if (result.getSort() == Type.OBJECT) {
+        out.visitInsn(Opcodes.ACONST_NULL);
+      } else if (result != Type.VOID_TYPE) {
         out.visitInsn(Opcodes.ICONST_1);
       }
       out.visitInsn(result.getOpcode(Opcodes.IRETURN));

@@ -18,7 +18,7 @@ public final class WovenClasses extends ClassLoader {
 
   /**
    * @param without methods to disable, as {@code Type.method}, to check that the simulation finds
-   *     the resulting defect; a disabled method with a result returns true
+   *     the resulting defect; a disabled method with a result returns true, empty or null
    */
   public WovenClasses(String... without) {
     super(WovenClasses.class.getClassLoader());

@@ -98,6 +98,15 @@ public final class WovenFiles {
     }
   }
 
+  public static boolean exists(Path path, LinkOption... options) {
+    Scheduler.current().step();
+    return Scheduler.current().disk().exists(path);
+  }
+
+  public static boolean isSymbolicLink(Path path) {
+    return false;
+  }
+
   public static DirectoryStream<Path> newDirectoryStream(Path directory) throws IOException {
     List<Path> entries = run(disk -> disk.list(directory));
     return new DirectoryStream<>() {
