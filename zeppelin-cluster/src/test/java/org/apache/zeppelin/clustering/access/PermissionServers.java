@@ -12,12 +12,14 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteSettings;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
-import org.apache.zeppelin.clustering.notes.PathLocks;
 import org.apache.zeppelin.clustering.notes.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -54,7 +56,16 @@ public abstract class PermissionServers {
     }
 
     @Override
-    public void reload(String noteId, long index) {}
+    public void reload(String noteId) {}
+
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
 
     @Override
     public void place(String noteId) {}
@@ -103,13 +114,12 @@ public abstract class PermissionServers {
               new Peers(node.metadata, node.clients),
               new AnyNotes(),
               new StorageFence(node.metadata),
-              new PathLocks(System::nanoTime),
               Mockito.mock(RemoteBrowser.Factory.class),
               call -> {
                 throw new IllegalStateException("no REST here");
               },
               (key, commands) -> node.metadata.commit(commands),
-              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000),
+              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
               "test",
               System::nanoTime);
       open.add(notes);
@@ -119,7 +129,6 @@ public abstract class PermissionServers {
               node.metadata,
               node.servers,
               notes.owners(),
-              (key, commands) -> node.metadata.commit(commands),
               changed::add));
     }
     TestNodes.start(nodes);
@@ -141,6 +150,12 @@ public abstract class PermissionServers {
   void make(int server, String noteId, Permission first) throws IOException {
     own(server, noteId);
     permissions.get(server).first(noteId, first);
+  }
+
+  /** Deletes the permissions, as the removal of a note does. */
+  void remove(String noteId) {
+    Blocking.await(
+        nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.permission(noteId)))));
   }
 
   static Permission readers(Permission permission, String... names) {

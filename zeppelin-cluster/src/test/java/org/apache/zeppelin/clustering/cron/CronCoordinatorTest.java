@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cron;
 
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -157,6 +158,11 @@ public class CronCoordinatorTest {
     @Override
     public Optional<String> refusal(String noteId, long scheduledMillis) {
       return Optional.of("not in the schedule").filter(r -> unscheduled.contains(scheduledMillis));
+    }
+
+    @Override
+    public boolean has(String cron, long scheduledMillis) {
+      return "the same".equals(cron);
     }
 
     @Override
@@ -368,6 +374,41 @@ public class CronCoordinatorTest {
     assertEquals(List.of(), missed);
   }
 
+  @Test
+  public void aFiringThatWasStillDueWhenItsScheduleChangedIsNotMissed() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(0).firings.scheduleChanged(NOTE, "changed");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(NOTE));
+
+    local(1).onFiring(late);
+    local(0).onFiring(late);
+
+    local(0).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    assertEquals(List.of(), missed);
+  }
+
+  @Test
+  public void aFiringIsMissedAlsoIfItsScheduleIsSavedAgain() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    long late = 2 + FiringChange.LATE_MILLIS;
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+    local(1).onFiring(late);
+
+    local(0).firings.scheduleChanged(NOTE, "the same");
+    local(0).onFiring(late);
+
+    local(0).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    assertEquals(List.of(2L), missed);
+  }
+
   /** As after an outage of two servers, one of which has become the owner. */
   @Test
   public void aFiringIsMissedAlsoIfOnlyAnotherServerThanTheOwnerHadIt() throws Exception {
@@ -388,7 +429,8 @@ public class CronCoordinatorTest {
   @Test
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
     local(0).hold(NOTE, 1);
-    local(0).firings.removed(NOTE, true);
+    // The state machine deletes the firing together with the note.
+    Blocking.await(nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.firing(NOTE)))));
     local(0).ended(NOTE);
     assertEquals(0, local(0).uses.get());
   }
@@ -569,6 +611,25 @@ public class CronCoordinatorTest {
 
   @Category(Slow.class)
   @Test
+  public void aFiringThatALostServerHasTakenOutlivesAChangeOfItsSchedule() throws Exception {
+    local(0).hold(LONG, 1);
+    local(0).decide(NOTE, 1);
+    local(1).unreachable = true;
+    local(2).unreachable = true;
+    crash(0);
+    TestNodes.await("the left firing", () -> !local(1).firings.of(NOTE).idle());
+
+    local(2).firings.scheduleChanged(NOTE, "changed");
+    local(2).firings.scheduleChanged(LONG, "later");
+    TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
+    local(1).unreachable = false;
+
+    awaitRun(1);
+    assertEquals(upTo(1), runs);
+  }
+
+  @Category(Slow.class)
+  @Test
   public void aWaitingFiringFollowsItsNoteToAnotherServer() throws Exception {
     local(0).hold(LONG, 1);
     local(0).decide(NOTE, 1);
@@ -632,7 +693,7 @@ public class CronCoordinatorTest {
     TestNodes.await(
         "the other server has the schedule",
         () -> "0 0 5 * * ?".equals(local(2).schedules.get(NOTE)));
-    local(1).firings.removed(NOTE, true);
+    local(1).firings.scheduleChanged(NOTE, null);
     TestNodes.await("the schedule is removed", () -> "never".equals(local(0).schedules.get(NOTE)));
     assertTrue(local(1).schedules.isEmpty());
   }

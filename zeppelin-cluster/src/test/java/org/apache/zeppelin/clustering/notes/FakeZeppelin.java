@@ -52,7 +52,6 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
 
   final List<String> recovered = new CopyOnWriteArrayList<>();
   final Set<String> busy = ConcurrentHashMap.newKeySet();
-  final PathLocks paths = new PathLocks(System::nanoTime);
   final StorageFence fence;
   final OpenNotes notes;
 
@@ -82,11 +81,10 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
             new Peers(node.metadata, node.clients),
             this,
             fence,
-            paths,
             this,
             this::rest,
             (key, commands) -> node.metadata.commit(commands),
-            new NoteSettings(30_000, 2_000, 4_000, 1_000, 64, 300_000),
+            new NoteSettings(30_000, 2_000, 4_000, 1_000, 64, 300_000, Long.MAX_VALUE),
             release,
             System::nanoTime);
     node.serve(calls(notes.rpc()));
@@ -169,10 +167,19 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
   public void followed(long index) {}
 
   @Override
-  public void reload(String noteId, long index) {
+  public void reload(String noteId) {
     keptWhileRead = notes.owners().keeps(noteId);
     memory.put(noteId, new ArrayList<>(storage.get(noteId)));
   }
+
+@Override
+public boolean readUnowned(String noteId) { return false; }
+
+@Override
+public void forget(String noteId) {}
+
+@Override
+public long bytes(String noteId) { return 1; }
 
   @Override
   public void place(String noteId) {}

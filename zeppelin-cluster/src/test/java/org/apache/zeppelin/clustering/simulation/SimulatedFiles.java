@@ -70,7 +70,15 @@ final class SimulatedFiles implements FileStore {
   }
 
   @Override
-  public void move(String session, Move move) throws IOException {
+  public void requireName(String noteId, String path) {}
+
+  @Override
+  public boolean areFenced() {
+    return true;
+  }
+
+  @Override
+  public boolean move(String session, Move move) throws IOException {
     fence.require(session);
     String noteId = move.noteId();
     for (String place : move.from()) {
@@ -78,6 +86,7 @@ final class SimulatedFiles implements FileStore {
         fence.move(session, ROOT, file(noteId, place), move.to().map(to -> file(noteId, to)));
       }
     }
+    return true;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
@@ -123,6 +124,8 @@ final class TreeIndex implements NoteTree {
 
   @Override
   public Set<String> changedSince(NoteTree earlier) {
-    return byId.differences(((TreeIndex) earlier).byId);
+    Set<String> changed = new TreeSet<>();
+ byId.differences(((TreeIndex) earlier).byId, changed::add);
+ return changed;
   }
 }

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.notes.tree;
 
 import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -45,6 +48,7 @@ public final class StorageListing implements MetadataListener {
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
 
   private static final int COMMITTED_TOGETHER = 1_000;
+ private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -55,6 +59,9 @@ public final class StorageListing implements MetadataListener {
 
   /** Earlier releases publish a new note before they write its file, so one listing is too few. */
   private final AtomicInteger listingsDue = new AtomicInteger();
+
+  /** Ids that the last listing lacked. Zeppelin asks for a removed note once for each paragraph. */
+  private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
   /** Commits permissions for notes that have none. */
   @FunctionalInterface
@@ -166,7 +173,7 @@ public final class StorageListing implements MetadataListener {
         return false;
       }
       if (result.getCode() != ResultCode.OK) {
-        throw new IOException("The tree of notes was not changed: " + result.getMessage());
+        throw new IOException("The tree of notes was not changed: " + result.getCode());
       }
       listed = marks ? result.getIndex() : 0;
       follower.follow(result.getIndex());
@@ -176,8 +183,12 @@ public final class StorageListing implements MetadataListener {
 
   /** Returns the path of a note's file while the metadata has no tree. */
   public Optional<String> find(String noteId) throws IOException {
-    if (follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
+    if (!missing.contains(noteId)
+        && follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
       show();
+      if (follower.path(noteId).isEmpty()) {
+        missing.add(noteId);
+      }
     }
     return follower.path(noteId);
   }
@@ -194,8 +205,10 @@ public final class StorageListing implements MetadataListener {
     Map<String, String> listing = new HashMap<>(store.list());
     if (!listing.keySet().containsAll(follower.paths().keySet())) {
       // Zeppelin deletes the file of a note before it renames the new one.
+      Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       listing.putAll(store.list());
     }
+    missing.clear();
     follower.show(listing);
   }
 

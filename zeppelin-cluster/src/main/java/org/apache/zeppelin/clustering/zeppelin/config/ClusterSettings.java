@@ -154,9 +154,11 @@ public final class ClusterSettings {
             FORWARD_CALL_MILLIS,
             MAX_WAITING_TEXTS,
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
-            reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000));
+            reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000),
+            reader.number("zeppelin.cluster.note.idle.max.bytes", 64 << 20, 0));
     this.maxNotes = reader.whole("zeppelin.cluster.notes.max", 150_000, 1);
- this.logins = new LoginSettings(
+    this.logins =
+        new LoginSettings(
             reader.number("zeppelin.cluster.login.stale.max.ms", 1_000, 0),
             reader.number("zeppelin.cluster.login.touch.interval.ms", 60_000, 1_000),
             CLOCK_DIFFERENCE_MILLIS,

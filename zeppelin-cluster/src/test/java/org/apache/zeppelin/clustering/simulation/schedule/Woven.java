@@ -75,6 +75,10 @@ public final class Woven {
     Scheduler.current().await(() -> false, unit.toNanos(time));
   }
 
+  public static void sleepUninterruptibly(long time, TimeUnit unit) {
+    sleep(unit, time);
+  }
+
   public static long nanoTime() {
     return Scheduler.here().nanos();
   }
