@@ -64,9 +64,10 @@ public class SimulationTest {
 
   @Test
   public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
-    // A note is saved at its new path, although its file has not left the former one.
+    // A note is saved at its new path, although its file has not left the former one. The
+    // check of the place and a reload would notice that earlier.
     assertFinds(
-        " is lost, the file has | has two files: ", "SimulatedFiles.move", "Promises.checkPlace");
+        " is lost, the file has | has two files: ", "SimulatedFiles.move", "Promises.checkPlace", "User.reload");
   }
 
   @Category(Slow.class)
