@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.simulation.schedule;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -36,6 +37,7 @@ final class Weaver {
           Map.entry(CONCURRENT + "CompletableFuture.get", WOVEN),
           Map.entry(CONCURRENT + "Future.get", WOVEN),
           Map.entry(CONCURRENT + "TimeUnit.sleep", WOVEN),
+          Map.entry("com/google/common/util/concurrent/Uninterruptibles.sleepUninterruptibly", WOVEN),
           Map.entry(CONCURRENT + "ThreadLocalRandom.current", WOVEN),
           Map.entry(CONCURRENT + "ThreadLocalRandom.nextLong", WOVEN),
           Map.entry(CONCURRENT + "Executors.newSingleThreadScheduledExecutor", WOVEN),
@@ -123,7 +125,12 @@ final class Weaver {
     private static void nothing(MethodVisitor out, String descriptor) {
       Type result = Type.getReturnType(descriptor);
       out.visitCode();
-      if (result != Type.VOID_TYPE) {
+      if (result.equals(Type.getType(Optional.class))) {
+        out.visitMethodInsn(
+            Opcodes.INVOKESTATIC, result.getInternalName(), "empty", "()" + result, false);
+      } else if (result.getSort() == Type.OBJECT) {
+        out.visitInsn(Opcodes.ACONST_NULL);
+      } else if (result != Type.VOID_TYPE) {
         out.visitInsn(Opcodes.ICONST_1);
       }
       out.visitInsn(result.getOpcode(Opcodes.IRETURN));
