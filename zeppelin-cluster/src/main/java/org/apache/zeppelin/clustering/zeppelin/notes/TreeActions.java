@@ -176,7 +176,8 @@ public final class TreeActions {
     }
   }
 
-  public void removeNote(String noteId) throws IOException {
+  @SuppressWarnings("ReferenceEquality") // A new claim loads another object.
+ public void removeNote(String noteId) throws IOException {
     Optional<Note> note = member.owned(noteId);
     try {
       member.requireRemovable();
@@ -185,7 +186,9 @@ public final class TreeActions {
       throw aboutNote(noteId, e);
     } catch (IOException | RuntimeException e) {
       // Zeppelin has marked the note, so that it could not be saved any more.
-      note.ifPresent(kept -> kept.setRemoved(false));
+      if (note.isPresent() && note.get() == member.owned(noteId).orElse(null)) {
+ note.get().setRemoved(false);
+}
       throw e;
     }
     member.removed(noteId);
