@@ -129,7 +129,9 @@ public class UpgradeIT {
         step.after(server);
         awaitWork();
         String note = spare.remove();
-        assertEquals("new", ann.run(server, note, ann.paragraph(server, note, "%sample echo new")).success());
+        assertEquals(
+            "new",
+            ann.run(server, note, ann.paragraph(server, note, "%sample echo new")).success());
         if (server == 1) {
           assertOnlyOlderServersChangeTheTree();
         }

@@ -63,7 +63,7 @@ final class AccessHooks {
             .in(service)
             .method("removeNoteAuth", STRING)
             .advice("PermissionHooks$Remove"));
-    
+
     hooks.add(
         Hook.forPurpose("commit what a user changes at once, before he is told")
             .in(service)

@@ -55,10 +55,6 @@ public interface ClusterAccess {
   /** Called for a removed note; false when Zeppelin must delete its permissions. */
   boolean permissionsOfRemoved(String noteId);
 
-
-
-
-
   /**
    * Called before Zeppelin writes its file of permissions. Commits the changes of the calling
    * thread.
@@ -85,8 +81,7 @@ public interface ClusterAccess {
   /**
    * Like {@link #listingBegins}, for a list that no user waits for.
    *
-   * @return false if the list is sent later; {@link #listingEnds} must not be
-   *     called then
+   * @return false if the list is sent later; {@link #listingEnds} must not be called then
    */
   boolean showingBegins();
 

@@ -47,18 +47,6 @@ public interface ClusterNotes {
   /** Returns the result of {@code NoteManager.removeFolder}. */
   List<?> removeFolder(String folder, AuthenticationInfo subject) throws IOException;
 
-
-
-
-
-
-
-
-
-
-
-
-
   /**
    * Called before a note is written to the storage.
    *

@@ -9,9 +9,6 @@ final class NoteHooks {
   private static final String STRING = "java.lang.String";
   private static final String SUBJECT = "org.apache.zeppelin.user.AuthenticationInfo";
 
-
-
-
   private NoteHooks() {}
 
   static void addTo(List<Hook> hooks) {
@@ -162,7 +159,7 @@ final class NoteHooks {
             .in("notebook.NoteManager$Folder")
             .method(Hook.CONSTRUCTOR)
             .advice("NotebookHooks$InFolder"));
-    
+
     hooks.add(
         Hook.forPurpose("let nobody but its owner write a note")
             .in("notebook.repo.NotebookRepoSync")

@@ -35,8 +35,6 @@ final class NotebookHooks {
     }
   }
 
-
-
   /**
    * A run saves the copy of the note with which it began. If a user has reloaded the note
    * meanwhile, all edits since then would be lost (0.10.0 to 0.12.1).
@@ -54,8 +52,6 @@ final class NotebookHooks {
       }
     }
   }
-
-
 
   /** Zeppelin resets the status of waiting paragraphs, and the user of all paragraphs. */
   static final class Read {
@@ -199,14 +195,6 @@ final class NotebookHooks {
     }
   }
 
-
-
-
-
-
-
-
-
   static final class Listed {
     private Listed() {}
 
@@ -232,8 +220,6 @@ final class NotebookHooks {
       }
     }
   }
-
-
 
   static final class Save {
     private Save() {}
@@ -261,6 +247,4 @@ final class NotebookHooks {
       return cluster != null && cluster.notes().keepsLoaded(note.getId());
     }
   }
-
-
 }

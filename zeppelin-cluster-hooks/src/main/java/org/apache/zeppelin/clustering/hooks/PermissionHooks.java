@@ -215,8 +215,8 @@ final class PermissionHooks {
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
- return ClusterHooks.access() != null;
- }
+      return ClusterHooks.access() != null;
+    }
   }
 
   /** New notes may have been added to the storage, outside of Zeppelin. */
@@ -231,6 +231,4 @@ final class PermissionHooks {
       }
     }
   }
-
-
 }

@@ -34,7 +34,9 @@ final class TreeHooks {
     private AddNote() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(@Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject) throws IOException {
+    static boolean enter(
+        @Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster == null || cluster.notes().isFollowing()) {
         return false;
@@ -49,7 +51,9 @@ final class TreeHooks {
     private SaveNote() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(@Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject) throws IOException {
+    static boolean enter(
+        @Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster == null || cluster.notes().isFollowing()) {
         return false;
@@ -64,7 +68,11 @@ final class TreeHooks {
     private MoveNote() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(@Advice.Argument(0) String noteId, @Advice.Argument(1) String path, @Advice.Argument(2) AuthenticationInfo subject) throws IOException {
+    static boolean enter(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) String path,
+        @Advice.Argument(2) AuthenticationInfo subject)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster == null) {
         return false;
@@ -94,7 +102,11 @@ final class TreeHooks {
     private MoveFolder() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(@Advice.Argument(0) String from, @Advice.Argument(1) String to, @Advice.Argument(2) AuthenticationInfo subject) throws IOException {
+    static boolean enter(
+        @Advice.Argument(0) String from,
+        @Advice.Argument(1) String to,
+        @Advice.Argument(2) AuthenticationInfo subject)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster == null) {
         return false;
@@ -118,7 +130,6 @@ final class TreeHooks {
       return true;
     }
   }
-
 
   /** Zeppelin would save the note under its new name, and leave the former file. */
   static final class Rename {
@@ -146,7 +157,8 @@ final class TreeHooks {
     }
 
     @Advice.OnMethodExit
-    static void exit(@Advice.Enter List<?> removed, @Advice.Return(readOnly = false) List<?> notes) {
+    static void exit(
+        @Advice.Enter List<?> removed, @Advice.Return(readOnly = false) List<?> notes) {
       if (removed != null) {
         notes = removed;
       }
@@ -199,7 +211,8 @@ final class TreeHooks {
 
     @Advice.OnMethodExit
     static void exit(
-        @Advice.Enter List<NoteInfo> listed, @Advice.Return(readOnly = false) List<NoteInfo> notes) {
+        @Advice.Enter List<NoteInfo> listed,
+        @Advice.Return(readOnly = false) List<NoteInfo> notes) {
       if (listed != null) {
         notes = listed;
       }

@@ -45,8 +45,6 @@ final class AccessCommands {
         Keys.permission(noteId), version, EntryValue.permission(permission.entry()));
   }
 
-
-
   /**
    * Stores the credentials of a user.
    *

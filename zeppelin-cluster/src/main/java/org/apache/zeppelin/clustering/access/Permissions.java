@@ -56,16 +56,12 @@ public final class Permissions {
    *     user gets the answer
    */
   public Permissions(
-      Metadata metadata,
-      Servers servers,
-      NoteOwners owners,
-      
-      Consumer<String> changed) {
+      Metadata metadata, Servers servers, NoteOwners owners, Consumer<String> changed) {
+
     this.changed = changed;
     this.metadata = metadata;
     this.servers = servers;
     this.owners = owners;
-    
   }
 
   /**
@@ -257,8 +253,6 @@ public final class Permissions {
     return new IOException("The note's permissions were not changed: " + why);
   }
 
-
-
   /** Computes the new permissions from the committed ones. */
   @FunctionalInterface
   private interface Change {
@@ -273,7 +267,7 @@ public final class Permissions {
     private final Map<String, Optional<Permission>> seen = new HashMap<>();
     private MetadataView view;
     private int depth;
- private boolean held;
+    private boolean held;
 
     private void look() {
       if (view == null) {

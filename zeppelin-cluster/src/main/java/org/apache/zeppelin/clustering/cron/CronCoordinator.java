@@ -138,8 +138,6 @@ public final class CronCoordinator implements AutoCloseable {
     schedules.publish(noteId, cron);
   }
 
-
-
   FiringQueue of(String noteId) {
     if (!notes.containsKey(noteId)) {
       // Otherwise removed notes would stay in memory.

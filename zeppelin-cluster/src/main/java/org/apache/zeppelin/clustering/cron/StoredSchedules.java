@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives this server the schedules that it has not received as published changes: after its start,
- * a snapshot or an import. It reads only the notes that can have one.
+ * Gives this server the schedules that it has not received as published changes: after its start, a
+ * snapshot or an import. It reads only the notes that can have one.
  *
  * <p>With own storage, the metadata list the notes with a schedule. The list is complete for all
  * texts up to a log index, whichever release or import has saved them; later texts are read. The
@@ -161,7 +161,8 @@ public final class StoredSchedules {
       return cron != null;
     } catch (IOException | RuntimeException e) {
       if (unread.add(noteId)) {
-        LOGGER.warn("Schedule of a note cannot be read, retrying note={} reason={}", noteId, e.toString());
+        LOGGER.warn(
+            "Schedule of a note cannot be read, retrying note={} reason={}", noteId, e.toString());
       }
       return true;
     }
@@ -189,9 +190,11 @@ public final class StoredSchedules {
     }
     long version = view.version(COMPLETE);
     // Only the request that sets the index removes notes: another server may count on them.
-    List<Command> last = new ArrayList<>(List.of(EntryCommands.set(COMPLETE, version, text(view.index()))));
+    List<Command> last =
+        new ArrayList<>(List.of(EntryCommands.set(COMPLETE, version, text(view.index()))));
     listed.stream()
-        .filter(id -> newer.contains(id) ? !found.contains(id) : view.get(Keys.content(id)).isEmpty())
+        .filter(
+            id -> newer.contains(id) ? !found.contains(id) : view.get(Keys.content(id)).isEmpty())
         .limit(COMMANDS_PER_REQUEST)
         .forEach(id -> last.add(EntryCommands.remove(LISTED + id)));
     List<Command> additions =
@@ -219,7 +222,8 @@ public final class StoredSchedules {
   }
 
   private static long complete(MetadataView view) {
-    return view.read(COMPLETE, entry -> Long.valueOf(entry.getValue().getLock().getOwner())).orElse(0L);
+    return view.read(COMPLETE, entry -> Long.valueOf(entry.getValue().getLock().getOwner()))
+        .orElse(0L);
   }
 
   private static Set<String> newer(MetadataView view, String prefix, long index) {

@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 public interface NoteTree {
 
   /**
-   * Returns the normal form of a note's path: it begins with a slash, and has no folder with a blank
-   * name. Zeppelin finds the same note for both. Replicas use this, so it never changes.
+   * Returns the normal form of a note's path: it begins with a slash, and has no folder with a
+   * blank name. Zeppelin finds the same note for both. Replicas use this, so it never changes.
    */
   static String normal(String path) {
     String[] parts = path.split("/");
@@ -50,8 +50,8 @@ public interface NoteTree {
   void forEachStored(BiConsumer<String, String> note);
 
   /**
-   * Returns the ids of the notes that may differ in an earlier tree of this server. The time depends
-   * on their number, unless this server has received a snapshot meanwhile.
+   * Returns the ids of the notes that may differ in an earlier tree of this server. The time
+   * depends on their number, unless this server has received a snapshot meanwhile.
    */
   Set<String> changedSince(NoteTree earlier);
 }

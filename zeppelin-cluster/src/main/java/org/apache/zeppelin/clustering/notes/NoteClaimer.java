@@ -119,9 +119,11 @@ public final class NoteClaimer {
   /**
    * @param version 0 if no server owns the note, otherwise the version of the entry to replace
    */
-  private Result commitClaim(String noteId, String session, long version, Command... with) throws IOException {
+  private Result commitClaim(String noteId, String session, long version, Command... with)
+      throws IOException {
     fence.admit(session);
-    List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, version));
+    List<Command> commands =
+        new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, version));
     commands.addAll(List.of(with));
     return Blocking.await(metadata.commit(commands));
   }

@@ -113,8 +113,6 @@ public final class NoteOwners implements AutoCloseable {
         .map(entry -> entry.getValue().getNote().getOwner());
   }
 
-
-
   /**
    * Returns the other server that owns the note. Empty if this server owns it, or if the note does
    * not exist. This server claims a note that has no owner.

@@ -30,7 +30,7 @@ public final class NoteWriter {
       ThreadLocal.withInitial(Map::of);
 
   private final StorageFence fence;
-  
+
   /** The writes in progress. */
   private final NoteUses writes;
 
@@ -44,7 +44,9 @@ public final class NoteWriter {
   NoteWriter(
       NoteClaims claims,
       StorageFence fence,
-      BiConsumer<String, String> refused, long waitMillis, LongSupplier nanoTicker) {
+      BiConsumer<String, String> refused,
+      long waitMillis,
+      LongSupplier nanoTicker) {
     this.claims = claims;
     this.fence = fence;
     this.writes = new NoteUses(nanoTicker);
@@ -76,8 +78,8 @@ public final class NoteWriter {
    */
   public void write(String noteId, Write write) throws IOException {
     if (!writes.enter(noteId)) {
- throw notSaved(noteId, "this server no longer owns it");
-}
+      throw notSaved(noteId, "this server no longer owns it");
+    }
     try {
       NoteClaims.Claim claim =
           claims

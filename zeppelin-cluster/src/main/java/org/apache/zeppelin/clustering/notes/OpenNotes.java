@@ -75,7 +75,6 @@ public final class OpenNotes implements AutoCloseable {
       Peers peers,
       LocalNotes notes,
       StorageFence fence,
-      
       RemoteBrowser.Factory browserFactory,
       Function<RestCall, RestAnswer> restHandler,
       RetryingWriter retryingWriter,
@@ -88,7 +87,8 @@ public final class OpenNotes implements AutoCloseable {
     this.executor = DaemonThreads.cached("cluster-open-notes");
     this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
     NoteClaims claims = new NoteClaims(servers::session);
-    this.writer = new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis(), nanoTicker);
+    this.writer =
+        new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis(), nanoTicker);
     this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
     this.claimer =
         new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
@@ -113,7 +113,6 @@ public final class OpenNotes implements AutoCloseable {
         new UserRequests(
             notes,
             uses,
-            
             new BrowserForwarder(servers, calls, views, release),
             new RestForwarder(calls, peers, settings, release),
             unowned,
@@ -151,13 +150,20 @@ public final class OpenNotes implements AutoCloseable {
             servers.id(),
             owners,
             uses,
-            () -> Format.hasOwnNotes(metadata.local().format().number()), remoteBrowsers,
+            () -> Format.hasOwnNotes(metadata.local().format().number()),
+            remoteBrowsers,
             new BrowserInbox(views, visitEnds::repeat),
             reopener,
             restCalls);
     this.cleanup =
         new PeriodicCleanup(
-            owners, notes, moves, remoteBrowsers, restCalls, new IdleNotes(settings.idleMillis(), settings.idleMaxBytes()), nanoTicker);
+            owners,
+            notes,
+            moves,
+            remoteBrowsers,
+            restCalls,
+            new IdleNotes(settings.idleMillis(), settings.idleMaxBytes()),
+            nanoTicker);
   }
 
   private void requestEnded(String noteId) {

@@ -98,7 +98,8 @@ final class PeriodicCleanup {
   }
 
   private void releaseSurplus(String noteId) {
-    if (owners.owns(noteId) && !notes.hasJustRun(noteId)) { moves.releaseIdle(noteId);
+    if (owners.owns(noteId) && !notes.hasJustRun(noteId)) {
+      moves.releaseIdle(noteId);
     }
   }
 

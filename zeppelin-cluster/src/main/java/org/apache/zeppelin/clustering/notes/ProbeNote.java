@@ -32,7 +32,6 @@ public final class ProbeNote {
   /** The topic under which releases before format 4 publish changes of the tree of notes. */
   public static final String TREE_TOPIC = "notes/tree";
 
-
   /** The other server lists all notes. */
   private static final long TIMEOUT_MILLIS = 120_000;
 

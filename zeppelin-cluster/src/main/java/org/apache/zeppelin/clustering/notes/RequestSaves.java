@@ -65,7 +65,7 @@ public final class RequestSaves {
    */
   public void begin(String noteId, Change change) throws IOException {
     // A reader must see nothing that a crash can still lose.
- if (change == Change.REVISION || (change == Change.NOTHING && delayed.hasPostponed(noteId))) {
+    if (change == Change.REVISION || (change == Change.NOTHING && delayed.hasPostponed(noteId))) {
       delayed.flush(noteId);
     }
     begin();

@@ -17,7 +17,7 @@ public final class UserRequests {
 
   private final LocalNotes notes;
   private final NoteUses uses;
-  
+
   private final BrowserForwarder browsers;
   private final RestForwarder rest;
   private final UnownedNotes unowned;
@@ -29,7 +29,6 @@ public final class UserRequests {
   UserRequests(
       LocalNotes notes,
       NoteUses uses,
-      
       BrowserForwarder browsers,
       RestForwarder rest,
       UnownedNotes unowned,
@@ -38,7 +37,7 @@ public final class UserRequests {
     this.ended = ended;
     this.notes = notes;
     this.uses = uses;
-    
+
     this.browsers = browsers;
     this.rest = rest;
   }

@@ -56,8 +56,8 @@ public final class IndexFollower {
     /** Replaces all entries of a note by its stored text. */
     void refresh(String noteId) throws IOException;
 
- /** Makes the refreshed entries survive a crash. */
- default void commit() {}
+    /** Makes the refreshed entries survive a crash. */
+    default void commit() {}
   }
 
   /**
@@ -97,11 +97,12 @@ public final class IndexFollower {
       due.remove(noteId);
     }
     if (indexed) {
- index.commit();
+      index.commit();
       List<String> lines = new ArrayList<>(List.of(Long.toString(view.index())));
       lines.addAll(due);
       lines.addAll(waiting);
-      new DurableFiles().replace(file.get(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+      new DurableFiles()
+          .replace(file.get(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
     if (!removals.isEmpty()) {
       Blocking.await(metadata.commit(removals));
@@ -110,7 +111,8 @@ public final class IndexFollower {
 
   private void collect(MetadataView view) {
     // Own storage also shows whether an owner has changed the note.
-    String prefix = view.get(Keys.NOTE_STORE).isPresent() ? Keys.CONTENT_PREFIX : OpenedNotes.PREFIX;
+    String prefix =
+        view.get(Keys.NOTE_STORE).isPresent() ? Keys.CONTENT_PREFIX : OpenedNotes.PREFIX;
     Set<String> mayBeRemoved;
     if (seen == null) {
       long reached = readFile(view);

@@ -216,11 +216,13 @@ final class MirrorBranch {
    */
   void commit(Map<String, ObjectId> files, String message) throws IOException {
     Map<String, ObjectId> changes = new HashMap<>(files);
-    changes.entrySet().removeIf(
-        file -> {
-          DirCacheEntry present = index.getEntry(file.getKey());
-          return present != null && present.getObjectId().equals(file.getValue());
-        });
+    changes
+        .entrySet()
+        .removeIf(
+            file -> {
+              DirCacheEntry present = index.getEntry(file.getKey());
+              return present != null && present.getObjectId().equals(file.getValue());
+            });
     if (!changes.isEmpty()) {
       commit(changes, message + "\n", new PersonIdent(NOBODY, ""));
     }

@@ -23,8 +23,6 @@ final class NotePaths {
 
   private static final Logger LOG = LoggerFactory.getLogger(NotePaths.class);
 
-
-
   private final Metadata metadata;
 
   /** The notes of the former storage of this server. Empty until it has listed them. */
@@ -97,22 +95,4 @@ final class NotePaths {
   private static String path(Entry entry) {
     return entry.getValue().getPath().getPath();
   }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 }

@@ -77,7 +77,8 @@ final class NoteRepair {
         fetched =
             transfer.fetchMany(
                 noteIds.stream()
-                    .collect(Collectors.toMap(id -> id, id -> segments(store, view, id).missing())));
+                    .collect(
+                        Collectors.toMap(id -> id, id -> segments(store, view, id).missing())));
       }
     } catch (RuntimeException e) {
       LOG.debug("Notes not fetched together, an id or pointer is invalid", e);

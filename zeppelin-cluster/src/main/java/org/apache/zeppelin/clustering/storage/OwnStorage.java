@@ -169,13 +169,11 @@ public final class OwnStorage implements AutoCloseable {
    * @param source the object from which the text is made
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
-  public void save(String noteId, long claim, Object source, Text text)
-      throws IOException {
+  public void save(String noteId, long claim, Object source, Text text) throws IOException {
     writes.write(
         noteId,
         source,
-        () ->
-            unsaved.record(noteId, () -> texts.save(noteId, claim, ofDraft(noteId), text.get())));
+        () -> unsaved.record(noteId, () -> texts.save(noteId, claim, ofDraft(noteId), text.get())));
   }
 
   private List<Command> ofDraft(String noteId) {
@@ -331,14 +329,6 @@ public final class OwnStorage implements AutoCloseable {
   public Map<String, String> list() {
     return paths.list();
   }
-
-
-
-
-
-
-
-
 
   /**
    * Returns whether no note is lost if a server is removed from the cluster and its disk is

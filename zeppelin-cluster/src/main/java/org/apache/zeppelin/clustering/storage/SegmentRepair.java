@@ -153,7 +153,9 @@ final class SegmentRepair {
     store.notes().stream().filter(noteId -> !pointers.containsKey(noteId)).forEach(due::add);
     pointers.forEach(
         (noteId, version) -> {
-          if (version > mark || changed.test(noteId) || !NoteRepair.hasNewest(store, view, noteId)) {
+          if (version > mark
+              || changed.test(noteId)
+              || !NoteRepair.hasNewest(store, view, noteId)) {
             due.add(noteId);
           }
         });
@@ -188,7 +190,9 @@ final class SegmentRepair {
     Consumer<List<String>> checkBatch =
         batch -> {
           repair.prefetch(
-              store, view, batch.stream().filter(incomplete::contains).collect(Collectors.toList()));
+              store,
+              view,
+              batch.stream().filter(incomplete::contains).collect(Collectors.toList()));
           batch.stream().takeWhile(id -> !Thread.currentThread().isInterrupted()).forEach(check);
         };
     ExecutorService threads = DaemonThreads.pool("cluster-note-repair", THREADS);

@@ -119,7 +119,8 @@ final class SegmentTransfer {
   boolean fetchMany(Map<String, Set<SegmentRef>> missing) {
     List<SegmentCall> wanted = new ArrayList<>();
     missing.forEach(
-        (noteId, all) -> all.forEach(s -> wanted.add(new SegmentCall(noteId, Pointers.to(s), self))));
+        (noteId, all) ->
+            all.forEach(s -> wanted.add(new SegmentCall(noteId, Pointers.to(s), self))));
     for (String source : wanted.isEmpty() ? List.<String>of() : peers.others(self)) {
       try {
         List<ByteBuffer> answer =

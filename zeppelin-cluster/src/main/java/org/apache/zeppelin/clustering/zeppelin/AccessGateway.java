@@ -97,14 +97,8 @@ final class AccessGateway implements ClusterAccess {
   @Override
   public boolean permissionsOfRemoved(String noteId) {
     // The state machine has deleted them with the note.
- return !permissions.following();
+    return !permissions.following();
   }
-
-
-
-
-
-
 
   @Override
   public boolean permissionsToSave() throws IOException {
@@ -166,8 +160,6 @@ final class AccessGateway implements ClusterAccess {
   public void listingEnds() {
     member().access().permissions().endListing();
   }
-
-
 
   @Override
   public void notesReloaded() throws IOException {

@@ -77,7 +77,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final MemberInterpreters interpreters;
   private final NoteCleanup cleanup = new NoteCleanup();
   private final MemberTree tree;
-  
+
   private final Browsers browsers;
   private final IdleNotices idleNotices;
   private final MessageRouter messages;
@@ -123,8 +123,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             notebook.getInterpreterSettingManager(),
             () -> openNotes().owners());
     Peers peers = new Peers(services.metadata(), services.clients());
-    this.tree =
-        new MemberTree(services, zeppelin, gateways, known, this);
+    this.tree = new MemberTree(services, zeppelin, gateways, known, this);
     Subscriptions subscriptions =
         new Subscriptions(
             gateways.rights(),
@@ -164,7 +163,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         new ZeppelinNotes(
             known,
             storage,
-            tree::find, zeppelin, browsers, tree.follower(), tree.local(),
+            tree::find,
+            zeppelin,
+            browsers,
+            tree.follower(),
+            tree.local(),
             gateways.kept(),
             recovery);
     this.openNotes =
@@ -184,7 +187,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             services.release(),
             System::nanoTime);
     tree.connect(openNotes, gateways.storages().files(), storage);
- this.delayedSaves =
+    this.delayedSaves =
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
     this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
@@ -237,7 +240,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
               interpreters.live().opened(socket);
               warming.opened(socket);
               idleNotices.opened(socket);
- }, names -> lateList(gateways.access().permissions().service(), names));
+            },
+            names -> lateList(gateways.access().permissions().service(), names));
     this.access =
         new MemberAccess(
             services,
@@ -250,7 +254,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.cron =
         new ScheduledNotes(
             services, zeppelin, notebook, known, storage, openNotes, gateways.jobs(), noteRuns);
-    
+
     this.jobs =
         new JobPages(
             services,
@@ -261,7 +265,13 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             gateways.rights(),
             subscriptions);
     this.search =
-        new SearchPages(services, zeppelin, known, openNotes, gateways.searchIndex()::get, gateways.indexWrites());
+        new SearchPages(
+            services,
+            zeppelin,
+            known,
+            openNotes,
+            gateways.searchIndex()::get,
+            gateways.indexWrites());
     this.imports =
         gateways
             .own()
@@ -318,8 +328,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     JoinedServers.watch(services.metadata(), notices::sendToJoined);
     services.openSession();
   }
-
-
 
   FileImport imports() {
     return imports.orElseThrow(
@@ -427,8 +435,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   MemberTree tree() {
     return tree;
   }
-
-
 
   Browsers browsers() {
     return browsers;

@@ -99,7 +99,7 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().map(member -> member.interpreters().output()).orElse(null));
     this.runs = new ParagraphRuns(paragraph, kept, joined::await);
     this.processes = new ProcessGateway(serverId, settings.zeppelin(), connections, joined);
-    
+
     this.own = new OwnNotes(services, zeppelin, kept, joined::await);
     this.notes = new NoteGateway(zeppelin, kept, joined);
     this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
@@ -175,10 +175,6 @@ final class Gateways implements AutoCloseable {
   private Optional<String> path(String noteId) {
     return joined.present().flatMap(member -> member.tree().local().path(noteId));
   }
-
-
-
-
 
   private List<String> backUp(Path directory) throws IOException {
     joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
@@ -260,11 +256,10 @@ final class Gateways implements AutoCloseable {
   }
 
   IndexWrites indexWrites() {
- return indexWrites;
- }
+    return indexWrites;
+  }
 
- /** Zeppelin's search index; null until Zeppelin has created it. */
-
+  /** Zeppelin's search index; null until Zeppelin has created it. */
   AtomicReference<SearchService> searchIndex() {
     return searchIndex;
   }
@@ -272,8 +267,6 @@ final class Gateways implements AutoCloseable {
   OwnNotes own() {
     return own;
   }
-
-
 
   NoteGateway notes() {
     return notes;

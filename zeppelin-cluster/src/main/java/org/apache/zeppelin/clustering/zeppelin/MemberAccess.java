@@ -48,7 +48,6 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   /** A user who has lost a role can receive changes of a note for this time. */
   private static final long SUBSCRIPTION_CHECK_SECONDS = 5;
 
-  
   private final ZeppelinPermissions ownPermissions;
   private final Permissions permissions;
   private final PermissionImport permissionImport;
@@ -86,7 +85,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
       Runnable show) {
     this.subscriptions = subscriptions;
     ZeppelinConfiguration configuration = services.settings().zeppelin();
-    
+
     this.originals = services.originals();
     this.report = services.report();
     this.hasLogins = !configuration.getShiroPath().isBlank();
@@ -95,11 +94,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.formerDirectory = services.settings().storage().formerDirectory();
     this.ownPermissions = ownPermissions;
     this.permissions =
-        new Permissions(
-            services.metadata(),
-            services.servers(),
-            owners,
-            subscriptions::check);
+        new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
     this.permissionGateway = new PermissionGateway(permissions, notes, configuration);
     this.permissionFollower = new PermissionFollower(services.metadata(), ownPermissions);

@@ -88,7 +88,8 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
   /** Creates the classes that need the owners of notes. */
   void connect(OpenNotes openNotes, FileStore store, NotebookRepo storage) {
     files =
-        listing.map(each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
+        listing.map(
+            each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
     ClusterTree tree =
         new ClusterTree(
             metadata,
@@ -127,8 +128,8 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
       }
       if (!loaded && (listing.isEmpty() || metadata.local().format().number() >= Format.TREE)) {
         compare();
- loaded = true;
- }
+        loaded = true;
+      }
     } catch (IOException | MetadataException e) {
       LOGGER.info("Tree of notes not compared with the storage, retrying reason={}", e.toString());
     }
@@ -172,7 +173,7 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
 
   /** Adds a note to the list if another server has added it a moment ago. */
   void find(String noteId) {
-    if (noteId == null || local.has(noteId) ) {
+    if (noteId == null || local.has(noteId)) {
       return;
     }
     follower.catchUp();

@@ -75,15 +75,14 @@ final class OwnNotes {
     if (enabled()) {
       repo =
           new OwnNotebookRepo(
-              services.storage().get(), zeppelin, storages.get(0), () -> member.get().openNotes().writer());
+              services.storage().get(),
+              zeppelin,
+              storages.get(0),
+              () -> member.get().openNotes().writer());
       storages.clear();
       storages.add(repo.forZeppelin());
     }
   }
-
-
-
-
 
   /**
    * Starts to import the notes of the former storage, and to repeat saves that have failed. Call
@@ -172,6 +171,4 @@ final class OwnNotes {
       cron.importedLater(noteId);
     }
   }
-
-
 }

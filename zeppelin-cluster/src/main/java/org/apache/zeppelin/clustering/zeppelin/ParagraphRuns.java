@@ -173,9 +173,9 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   /**
-   * True if Zeppelin needs no fresh credentials for the calling thread's paragraph: it cannot
-   * use any, or it gets them in {@link #reaches}. The commit of its run then takes the place of a
-   * read through the leader.
+   * True if Zeppelin needs no fresh credentials for the calling thread's paragraph: it cannot use
+   * any, or it gets them in {@link #reaches}. The commit of its run then takes the place of a read
+   * through the leader.
    */
   boolean needsNoCredentialsNow() {
     Paragraph running = paragraph.running();

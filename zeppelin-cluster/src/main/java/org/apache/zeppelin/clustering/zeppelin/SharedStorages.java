@@ -55,7 +55,7 @@ final class SharedStorages implements ClusterStorages {
   private final Supplier<ClusterMember> member;
   private final Supplier<Boolean> hasJoined;
   private final int maxInMemory;
-  
+
   private final OwnNotes own;
   private final Consumer<ConfigStorage> keepConfiguration;
 
@@ -110,7 +110,7 @@ final class SharedStorages implements ClusterStorages {
   @Override
   public void opened(List<NotebookRepo> storages) {
     own.replace(storages);
- files.opened(storages);
+    files.opened(storages);
   }
 
   /** The files of a shared storage. */
@@ -190,7 +190,12 @@ final class SharedStorages implements ClusterStorages {
   public Revision checkpoint(
       NotebookRepo storage, Object git, String noteId, String notePath, String message)
       throws IOException {
-    return shared().use(noteId, path -> GitRevision.commit(git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message))
+    return shared()
+        .use(
+            noteId,
+            path ->
+                GitRevision.commit(
+                    git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message))
         .map(made -> new Revision(made.getName(), made.getShortMessage(), made.getCommitTime()))
         .orElse(Revision.EMPTY);
   }
@@ -252,9 +257,10 @@ final class SharedStorages implements ClusterStorages {
       change(
           "copied",
           note,
-          path -> { Note read = from.get(note.getId(), note.getPath(), subject);
+          path -> {
+            Note read = from.get(note.getId(), note.getPath(), subject);
             read.setId(note.getId());
- path.ifPresent(read::setPath);
+            path.ifPresent(read::setPath);
             member.get().openNotes().writer().confirm(note.getId());
             to.save(read, subject);
           });
@@ -278,8 +284,17 @@ final class SharedStorages implements ClusterStorages {
 
   private void change(String what, NoteInfo note, IoAction action) {
     try {
-      SharedFiles.Use<Void> use = path -> { action.run(path); return null; };
-      if (member.get().openNotes().claimer().whileUnused(List.of(note.getId()), claimed -> shared().use(note.getId(), use)).isEmpty()) {
+      SharedFiles.Use<Void> use =
+          path -> {
+            action.run(path);
+            return null;
+          };
+      if (member
+          .get()
+          .openNotes()
+          .claimer()
+          .whileUnused(List.of(note.getId()), claimed -> shared().use(note.getId(), use))
+          .isEmpty()) {
         LOGGER.info("Note not {} between storages note={} reason=open", what, note.getId());
       }
     } catch (IOException | RuntimeException e) {
@@ -290,6 +305,6 @@ final class SharedStorages implements ClusterStorages {
 
   @FunctionalInterface
   private interface IoAction {
- void run(Optional<String> path) throws IOException;
+    void run(Optional<String> path) throws IOException;
   }
 }

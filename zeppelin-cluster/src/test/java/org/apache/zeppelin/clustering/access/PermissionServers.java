@@ -58,14 +58,18 @@ public abstract class PermissionServers {
     @Override
     public void reload(String noteId) {}
 
-@Override
-public boolean readUnowned(String noteId) { return false; }
+    @Override
+    public boolean readUnowned(String noteId) {
+      return false;
+    }
 
-@Override
-public void forget(String noteId) {}
+    @Override
+    public void forget(String noteId) {}
 
-@Override
-public long bytes(String noteId) { return 1; }
+    @Override
+    public long bytes(String noteId) {
+      return 1;
+    }
 
     @Override
     public void place(String noteId) {}
@@ -124,12 +128,7 @@ public long bytes(String noteId) { return 1; }
               System::nanoTime);
       open.add(notes);
       node.serve(notes.rpc());
-      permissions.add(
-          new Permissions(
-              node.metadata,
-              node.servers,
-              notes.owners(),
-              changed::add));
+      permissions.add(new Permissions(node.metadata, node.servers, notes.owners(), changed::add));
     }
     TestNodes.start(nodes);
     open.forEach(OpenNotes::start);

@@ -75,7 +75,9 @@ public final class AppliedLog {
   }
 
   public void permit(String noteId) {
-    put(Keys.permission(noteId), EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of())));
+    put(
+        Keys.permission(noteId),
+        EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of())));
   }
 
   public void claim(String noteId) {

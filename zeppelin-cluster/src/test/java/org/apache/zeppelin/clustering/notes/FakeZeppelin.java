@@ -172,14 +172,18 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
     memory.put(noteId, new ArrayList<>(storage.get(noteId)));
   }
 
-@Override
-public boolean readUnowned(String noteId) { return false; }
+  @Override
+  public boolean readUnowned(String noteId) {
+    return false;
+  }
 
-@Override
-public void forget(String noteId) {}
+  @Override
+  public void forget(String noteId) {}
 
-@Override
-public long bytes(String noteId) { return 1; }
+  @Override
+  public long bytes(String noteId) {
+    return 1;
+  }
 
   @Override
   public void place(String noteId) {}

@@ -61,8 +61,12 @@ public class OpenNotesTest extends NoteServers {
       thread.shutdownNow();
     }
     for (FakeZeppelin server : servers) {
-      assertEquals(List.of(),
-          server.notes.claimer().whileUnused(List.of(NOTE), claimed -> storage.put(NOTE, List.of("stale"))));
+      assertEquals(
+          List.of(),
+          server
+              .notes
+              .claimer()
+              .whileUnused(List.of(NOTE), claimed -> storage.put(NOTE, List.of("stale"))));
     }
     assertEquals(List.of("copied", "edit"), storage.get(NOTE));
   }

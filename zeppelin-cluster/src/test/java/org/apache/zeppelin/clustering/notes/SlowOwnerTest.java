@@ -31,7 +31,8 @@ public class SlowOwnerTest {
   private final Peers peers = mock(Peers.class);
   private final RpcUnreachableException timeout = mock(RpcUnreachableException.class);
   private final RestForwarder forwarder =
-      new RestForwarder(owners, peers, new NoteSettings(1, 1, 1, 1, 1, 1, Long.MAX_VALUE), "release");
+      new RestForwarder(
+          owners, peers, new NoteSettings(1, 1, 1, 1, 1, 1, Long.MAX_VALUE), "release");
 
   @Before
   public void callIsPending() throws Exception {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
-import com.google.common.collect.Collections2;
-import java.util.ArrayList;
 import static org.junit.Assert.assertEquals;
 
+import com.google.common.collect.Collections2;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.wire.Session;

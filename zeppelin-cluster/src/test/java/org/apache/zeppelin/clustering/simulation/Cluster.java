@@ -61,8 +61,7 @@ final class Cluster {
     Trace.say("start, supports format " + format);
     try {
       SimulatedServer server =
-          new SimulatedServer(
-              log, format, () -> upgrade(servers.get(machine.name())), promises);
+          new SimulatedServer(log, format, () -> upgrade(servers.get(machine.name())), promises);
       servers.put(machine.name(), server);
       if (upgraded && format == FIRST) {
         upgrade(server);

@@ -140,7 +140,10 @@ final class SimulatedServer {
         () -> {
           if (servers.session().isPresent()) {
             files.check();
-            loaded = loaded || metadata.local().format().number() >= Format.TREE && attempt(listing::reload);
+            loaded =
+                loaded
+                    || metadata.local().format().number() >= Format.TREE
+                        && attempt(listing::reload);
           }
         };
     DaemonThreads.repeat(timer, check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -152,7 +155,8 @@ final class SimulatedServer {
 
   /** Makes the notes without permissions public. */
   private static void adopt(Metadata metadata, Set<String> noteIds) {
-    EntryValue open = EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
+    EntryValue open =
+        EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
     for (String noteId : noteIds) {
       String key = Keys.permission(noteId);
       if (metadata.local().get(key).isEmpty()) {

@@ -28,7 +28,8 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /**
  * Simulates the parts of Zeppelin that notes need. Notes are in memory and are saved after each
- * edit. It changes the tree as {@code TreeActions} does. The text of a note consists of the number of each user's last edit.
+ * edit. It changes the tree as {@code TreeActions} does. The text of a note consists of the number
+ * of each user's last edit.
  */
 final class SimulatedZeppelin implements LocalNotes {
 

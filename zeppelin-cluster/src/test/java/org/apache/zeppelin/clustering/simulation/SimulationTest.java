@@ -67,7 +67,10 @@ public class SimulationTest {
     // A note is saved at its new path, although its file has not left the former one. The
     // check of the place and a reload would notice that earlier.
     assertFinds(
-        " is lost, the file has | has two files: ", "SimulatedFiles.move", "Promises.checkPlace", "User.reload");
+        " is lost, the file has | has two files: ",
+        "SimulatedFiles.move",
+        "Promises.checkPlace",
+        "User.reload");
   }
 
   @Category(Slow.class)

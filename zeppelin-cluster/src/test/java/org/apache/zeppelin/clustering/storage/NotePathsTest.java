@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
-import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
-import org.apache.zeppelin.clustering.metadata.Format;
 import static org.junit.Assert.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;

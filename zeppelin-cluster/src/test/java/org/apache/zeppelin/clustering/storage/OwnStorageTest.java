@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
-import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
-import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -31,6 +29,8 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -399,7 +399,9 @@ public class OwnStorageTest {
       storages.get(0).importRevision(NOTE, claim, name, text.getBytes(StandardCharsets.UTF_8));
       assertEquals(Map.of(), storages.get(1).list());
     }
-    storages.get(0).importNote(NOTE, claim, "/team/plan", "second".getBytes(StandardCharsets.UTF_8));
+    storages
+        .get(0)
+        .importNote(NOTE, claim, "/team/plan", "second".getBytes(StandardCharsets.UTF_8));
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(
         List.of("first", "second"),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.junit.Test;
 
 public class NoteGatewayTest {

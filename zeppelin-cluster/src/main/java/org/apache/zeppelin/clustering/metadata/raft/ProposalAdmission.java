@@ -61,10 +61,12 @@ final class ProposalAdmission {
   private void admit(Command command, Format agreed) {
     if (CommandCheck.format(command) > agreed.number()) {
       // A server that supports only the present format would stop at the command.
-      throw new MetadataException(CommandCheck.format(command) == Format.TREE ? FirstFormat.OBSTACLE :
-          "notes cannot be kept on the disks of the servers yet: this needs"
-              + " zeppelin.cluster.notes.storage=own on all servers, which must have been online at"
-              + " the same time once");
+      throw new MetadataException(
+          CommandCheck.format(command) == Format.TREE
+              ? FirstFormat.OBSTACLE
+              : "notes cannot be kept on the disks of the servers yet: this needs"
+                  + " zeppelin.cluster.notes.storage=own on all servers, which must have been online at"
+                  + " the same time once");
     }
     if (command.isSetRaiseFormat()) {
       RaiseFormatCommand raise = command.getRaiseFormat();

@@ -7,7 +7,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 /** All entries by key, with the tree of notes and the number of processes by server. Immutable. */
 final class EntryTable {
 
-  private static final EntryTable EMPTY = new EntryTable(SortedTree.empty(), ProcessCounts.none(), TreeIndex.EMPTY);
+  private static final EntryTable EMPTY =
+      new EntryTable(SortedTree.empty(), ProcessCounts.none(), TreeIndex.EMPTY);
 
   private final SortedTree<String, Entry> tree;
   private final ProcessCounts processes;

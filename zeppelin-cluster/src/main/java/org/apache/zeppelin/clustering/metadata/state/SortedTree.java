@@ -88,10 +88,6 @@ final class SortedTree<K extends Comparable<K>, V> {
     visit(root, from, visitor);
   }
 
-
-
-
-
   void visit(BiPredicate<K, V> visitor) {
     visit(root, null, visitor);
   }

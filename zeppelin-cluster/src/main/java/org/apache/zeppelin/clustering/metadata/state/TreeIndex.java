@@ -125,7 +125,7 @@ final class TreeIndex implements NoteTree {
   @Override
   public Set<String> changedSince(NoteTree earlier) {
     Set<String> changed = new TreeSet<>();
- byId.differences(((TreeIndex) earlier).byId, changed::add);
- return changed;
+    byId.differences(((TreeIndex) earlier).byId, changed::add);
+    return changed;
   }
 }

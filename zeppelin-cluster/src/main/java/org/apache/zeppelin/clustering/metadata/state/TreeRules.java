@@ -24,8 +24,8 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 
 /**
- * Applies the commands of the tree of notes, within a {@link CommandBatch}. A note has one path, and
- * a path has one note.
+ * Applies the commands of the tree of notes, within a {@link CommandBatch}. A note has one path,
+ * and a path has one note.
  *
  * <p>With a shared storage, a move or removal also records where the file of the note may be
  * ({@code file/}). A removed note then keeps its claim and its permissions until its owner has

@@ -55,8 +55,8 @@ public final class SharedFiles implements MetadataListener {
 
   private volatile String reported = "";
 
- /** Accessed only by the executor. */
- private Map<String, Long> seen = Map.of();
+  /** Accessed only by the executor. */
+  private Map<String, Long> seen = Map.of();
 
   /** Reads or writes the file of a note. */
   @FunctionalInterface
@@ -128,7 +128,8 @@ public final class SharedFiles implements MetadataListener {
           .writer()
           .write(
               noteId,
-              (session, claim) -> commitEach(List.of(List.of(EntryCommands.stored(noteId), owned(noteId, claim)))));
+              (session, claim) ->
+                  commitEach(List.of(List.of(EntryCommands.stored(noteId), owned(noteId, claim)))));
     }
   }
 
@@ -208,12 +209,14 @@ public final class SharedFiles implements MetadataListener {
   }
 
   /** A file that is left must not become public, so its note keeps its permissions. */
- private static List<Command> followed(MetadataView view, String noteId, long claim, boolean gone) {
+  private static List<Command> followed(
+      MetadataView view, String noteId, long claim, boolean gone) {
     String key = Keys.file(noteId);
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.remove(key, EntryCommands.version(view.get(key))));
     commands.add(owned(noteId, claim));
-    if (gone) { commands.add(EntryCommands.remove(Keys.permission(noteId)));
+    if (gone) {
+      commands.add(EntryCommands.remove(Keys.permission(noteId)));
     }
     return commands;
   }
@@ -225,7 +228,8 @@ public final class SharedFiles implements MetadataListener {
           requests.stream().map(metadata::commit).collect(Collectors.toList())) {
         Result result = Blocking.await(answer);
         follower.follow(result.getIndex());
-        if (result.getCode() != ResultCode.OK && (result.getCode() != ResultCode.CONFLICT || result.getFailedCommand() > 0)) {
+        if (result.getCode() != ResultCode.OK
+            && (result.getCode() != ResultCode.CONFLICT || result.getFailedCommand() > 0)) {
           throw new IOException("This server no longer owns the note. Reload the page");
         }
       }
@@ -266,8 +270,7 @@ public final class SharedFiles implements MetadataListener {
       }
     }
     for (List<String> part : Lists.partition(unowned, MOVED_TOGETHER)) {
-      attempt(
-          () -> openNotes.claimer().whileUnused(part, this::move));
+      attempt(() -> openNotes.claimer().whileUnused(part, this::move));
     }
   }
 

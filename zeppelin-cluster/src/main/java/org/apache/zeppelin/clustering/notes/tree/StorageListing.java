@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings the files that others have added to a shared storage, moved or deleted there into the
- * tree. It lists the storage without a lock, so each command is conditional on the entry that it has
- * read. The first listing in format 4 creates the tree.
+ * tree. It lists the storage without a lock, so each command is conditional on the entry that it
+ * has read. The first listing in format 4 creates the tree.
  *
  * <p>Before that, servers of earlier releases change the storage themselves, and this server's list
  * of notes is its last listing. Any thread may call.
@@ -50,7 +50,7 @@ public final class StorageListing implements MetadataListener {
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
 
   private static final int COMMITTED_TOGETHER = 1_000;
- private static final long PAUSE_MILLIS = 50;
+  private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -148,7 +148,8 @@ public final class StorageListing implements MetadataListener {
    * Each request requires that no other listing came between. That one may have added a note which
    * a user has removed since, and the entries do not show this.
    */
-  private boolean commit(MetadataView view, Map<String, Optional<String>> found) throws IOException {
+  private boolean commit(MetadataView view, Map<String, Optional<String>> found)
+      throws IOException {
     List<Command> commands = new ArrayList<>();
     for (String noteId : order(view.notes(), found)) {
       long version = EntryCommands.version(view.get(Keys.path(noteId)));

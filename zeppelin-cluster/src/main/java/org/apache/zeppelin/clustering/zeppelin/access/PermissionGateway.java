@@ -137,8 +137,6 @@ public final class PermissionGateway {
     together.remove();
   }
 
-
-
   private static Kind kind(String method) {
     return Kind.valueOf(method.substring("get".length()).toUpperCase(Locale.ROOT));
   }

@@ -87,12 +87,8 @@ final class FolderChange {
     return decoded;
   }
 
-
-
   /** The paths of the folders. */
   List<String> folders() {
     return folders.stream().map(parts -> String.join("/", parts)).collect(Collectors.toList());
   }
-
-
 }

@@ -97,6 +97,4 @@ public final class MessageGate {
     names.add(user.getPrincipal());
     return names;
   }
-
-
 }

@@ -65,8 +65,9 @@ public final class MessageRouter {
       RequestSaves saves,
       PostponedSaves postponed,
       MessageAudit audit,
-      Consumer<NotebookSocket> opened, Function<Set<String>, Optional<String>> lateList) {
- this.lateList = lateList;
+      Consumer<NotebookSocket> opened,
+      Function<Set<String>, Optional<String>> lateList) {
+    this.lateList = lateList;
     this.configuration = configuration;
     this.tickets = tickets;
     this.browsers = browsers;
@@ -93,9 +94,9 @@ public final class MessageRouter {
     if (own.isEmpty()) {
       audit.discard();
       saves.discard();
- browsers.handled(requests, socket);
- showChange();
- }
+      browsers.handled(requests, socket);
+      showChange();
+    }
     return own;
   }
 
@@ -166,9 +167,9 @@ public final class MessageRouter {
       return Optional.of(message.forZeppelin());
     }
     if (routing == Routing.FOLDER) {
-      
+
       audit.about(gate.admitFolderChange(folders(operation, message.text), message.sender));
- return Optional.of(message.forZeppelin());
+      return Optional.of(message.forZeppelin());
     }
     if (!browsers.isRemote(message.socket) && forward(operation, message)) {
       return Optional.empty();
@@ -192,7 +193,7 @@ public final class MessageRouter {
       }
       if (operation.name().equals("RUN_PARAGRAPH")) {
         // All pages then show the text.
- postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
+        postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
       }
       return Optional.of(admitted);
     } catch (NotPermittedException e) {
@@ -267,8 +268,8 @@ public final class MessageRouter {
     } finally {
       release(socket, text);
       audit.end();
- showChange();
- }
+      showChange();
+    }
     if (socket != null
         && Operation.of(BrowserMessage.operationOf(text))
             .filter(Operation::opensNote)
@@ -312,7 +313,7 @@ public final class MessageRouter {
     requests.handled();
     Optional<Routing> routing =
         Operation.of(BrowserMessage.operationOf(text)).map(Operation::routing);
-    
+
     boolean left = routing.filter(Routing.HOME::equals).isPresent();
     Optional.ofNullable(socket)
         .flatMap(browsers::of)

@@ -81,7 +81,7 @@ public final class ClusterSettings {
   private final ProcessTls processTls;
   private final int maxTunnels;
   private final NoteSettings notes;
- private final int maxNotes;
+  private final int maxNotes;
   private final StorageSettings storage;
   private final Optional<MirrorSettings> mirror;
   private final Optional<WebhookSettings> webhook;
@@ -351,8 +351,8 @@ public final class ClusterSettings {
 
   /** The number of notes from which users cannot add more. */
   public int maxNotes() {
- return maxNotes;
- }
+    return maxNotes;
+  }
 
   public NoteSettings notes() {
     return notes;

@@ -60,8 +60,8 @@ final class StorageReader {
   }
 
   /**
-   * The highest format of the metadata that a server accepts. It depends on the storage, so a server
-   * whose setting differs from that of the cluster gets no session, and writes no notes.
+   * The highest format of the metadata that a server accepts. It depends on the storage, so a
+   * server whose setting differs from that of the cluster gets no session, and writes no notes.
    */
   static int format(boolean ownStorage) {
     return ownStorage ? Format.UNDERSTOOD : Format.TREE;

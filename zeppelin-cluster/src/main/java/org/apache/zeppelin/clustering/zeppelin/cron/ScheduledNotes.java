@@ -67,9 +67,7 @@ public final class ScheduledNotes implements AutoCloseable {
     this.owners = open.owners();
     this.jobs = jobs;
     this.zone = services.servers().scheduleZone();
-    this.local =
-        new ZeppelinCron(
-            zeppelin, services, notebook, notes, storage, jobs, runs);
+    this.local = new ZeppelinCron(zeppelin, services, notebook, notes, storage, jobs, runs);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -117,7 +115,9 @@ public final class ScheduledNotes implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Returns a task that has this server schedule the notes that were imported. It does not block. */
+  /**
+   * Returns a task that has this server schedule the notes that were imported. It does not block.
+   */
   public Runnable importedSchedules() {
     return local::scheduleAll;
   }

@@ -68,8 +68,6 @@ public final class FileImport implements ClusterActions.Import {
 
     DelayedSaves delayedSaves();
 
-    
-
     Optional<String> noteAt(String path);
 
     /** Updates the schedule, the search index and the open pages from the note in memory. */
@@ -207,7 +205,7 @@ public final class FileImport implements ClusterActions.Import {
   /** The note gets the permissions of any new note of this user, together with its claim. */
   private void add(Note note, String user) throws IOException {
     notes.addNote(note, new AuthenticationInfo(user));
- notes.saveNote(note, new AuthenticationInfo(user));
+    notes.saveNote(note, new AuthenticationInfo(user));
     imported(note, user, true);
   }
 

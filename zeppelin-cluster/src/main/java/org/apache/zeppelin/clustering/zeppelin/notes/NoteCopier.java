@@ -55,8 +55,6 @@ final class NoteCopier {
   private final ImportConflicts conflicts;
   private final InstallReport report;
 
-
-
   /** By note id, how often the file could not be read. */
   private final Map<String, Integer> failedReads = new HashMap<>();
 
@@ -64,8 +62,6 @@ final class NoteCopier {
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   private final ExecutorService threads = DaemonThreads.pool("cluster-import-notes", THREADS);
-
-
 
   NoteCopier(
       Metadata metadata,
@@ -94,15 +90,15 @@ final class NoteCopier {
   boolean isNew(String noteId) throws IOException {
     MetadataView view = metadata.local();
     return view.notes().path(noteId).isEmpty()
- && changedPath(noteId).filter(List::isEmpty).isEmpty()
+        && changedPath(noteId).filter(List::isEmpty).isEmpty()
         && (!NoteImport.isComplete(metadata)
             || (view.get(Keys.permission(noteId)).isPresent()
                 && report.leftBehind().contains(noteId)));
   }
 
-
-
-  /** What users did in a shared storage whose file had not followed; an empty list for a removal. */
+  /**
+   * What users did in a shared storage whose file had not followed; an empty list for a removal.
+   */
   private Optional<List<String>> changedPath(String noteId) {
     return metadata.local().get(Keys.file(noteId)).map(e -> e.getValue().getFile().getPlaces());
   }
@@ -133,7 +129,10 @@ final class NoteCopier {
         read.keySet(),
         claimed ->
             claimed.stream()
-                .map(id -> CompletableFuture.runAsync(() -> copy(read.get(id).note), claimer.helping(threads)))
+                .map(
+                    id ->
+                        CompletableFuture.runAsync(
+                            () -> copy(read.get(id).note), claimer.helping(threads)))
                 .collect(Collectors.toList())
                 .forEach(CompletableFuture::join));
     return taken;
@@ -165,7 +164,7 @@ final class NoteCopier {
       if (isNew(note.getId())) {
         copyRevisions(note.getId());
         changedPath(note.getId()).ifPresent(path -> note.setPath(path.get(0)));
- storage.importNote(note);
+        storage.importNote(note);
       }
     } catch (IOException | RuntimeException e) {
       report(note.getId(), note.getPath(), e);

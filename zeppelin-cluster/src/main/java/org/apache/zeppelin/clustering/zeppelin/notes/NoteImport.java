@@ -51,10 +51,6 @@ public final class NoteImport implements Runnable {
   /** Failures in a row after which the import begins again, with the list of notes. */
   private static final int MAX_FAILURES = 10;
 
-
-
-
-
   /** The log has the progress after this many notes. */
   private static final int LOGGED_NOTES = 2_000;
 
@@ -71,8 +67,6 @@ public final class NoteImport implements Runnable {
   private final NoteCopier copier;
   private final Schedules schedules;
   private final InstallReport report;
-
-
 
   /** Number of notes that were missing after the last attempt. */
   private int left = NOT_TRIED;
@@ -120,7 +114,7 @@ public final class NoteImport implements Runnable {
     this.metadata = metadata;
     this.servers = servers;
     this.storage = storage;
-    
+
     this.permissions = permissions;
     this.former = former;
     this.schedules = schedules;
@@ -373,7 +367,7 @@ public final class NoteImport implements Runnable {
       try {
         done += copier.copyNext(next);
         if (done - logged >= LOGGED_NOTES) {
- logged = done;
+          logged = done;
           LOGGER.info("Import of notes continues imported={} notes={}", done, toImport.size());
         }
         failures = 0;
@@ -392,8 +386,7 @@ public final class NoteImport implements Runnable {
     List<NoteInfo> missing = new ArrayList<>();
     for (NoteInfo note : notes) {
       String noteId = note.getId();
-      if (!copier.isLeftBehind(noteId)
-          && copier.isNew(noteId)) {
+      if (!copier.isLeftBehind(noteId) && copier.isNew(noteId)) {
         missing.add(note);
       }
     }

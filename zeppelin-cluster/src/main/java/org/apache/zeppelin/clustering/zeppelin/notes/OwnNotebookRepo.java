@@ -46,16 +46,15 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   private final NotebookRepo former;
   private final Supplier<NoteWriter> writer;
 
-
-
-
-
   /**
    * @param former the storage that Zeppelin's settings name
    * @param writer waits until this server has joined the cluster
    */
   public OwnNotebookRepo(
-      OwnStorage storage, ZeppelinRelease zeppelin, NotebookRepo former, Supplier<NoteWriter> writer) {
+      OwnStorage storage,
+      ZeppelinRelease zeppelin,
+      NotebookRepo former,
+      Supplier<NoteWriter> writer) {
     this.storage = storage;
     this.zeppelin = zeppelin;
     this.former = former;
@@ -143,7 +142,8 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         Optional.ofNullable(subject)
             .filter(user -> !AuthenticationInfo.isAnonymous(user))
             .map(AuthenticationInfo::getUser);
-    writer.get()
+    writer
+        .get()
         .write(
             noteId,
             (session, claim) -> {
@@ -177,7 +177,8 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Adds a revision from the former storage to a note that is not in the tree yet. */
   void importRevision(String noteId, StoredRevision name, byte[] text) throws IOException {
-    writer.get()
+    writer
+        .get()
         .write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
   }
 
@@ -201,10 +202,6 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     save(note, subject);
     return note;
   }
-
-
-
-
 
   @Override
   public void save(Note note, AuthenticationInfo subject) throws IOException {
@@ -239,8 +236,6 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
             (session, claim) ->
                 storage.importNote(note.getId(), claim, note.getPath(), text(note)));
   }
-
-
 
   private static byte[] text(Note note) throws IOException {
     if (note.isRemoved()) {

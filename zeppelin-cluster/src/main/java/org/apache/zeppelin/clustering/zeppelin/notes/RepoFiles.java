@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves and deletes the files of notes in Zeppelin's storages. It renames a file in a directory
- * itself, because Zeppelin deletes the file at the new path first, also if the other one is missing.
- * Thread safe.
+ * itself, because Zeppelin deletes the file at the new path first, also if the other one is
+ * missing. Thread safe.
  */
 @TouchesZeppelin("move and delete the files of notes in a shared storage")
 public final class RepoFiles implements FileStore {
@@ -40,7 +40,7 @@ public final class RepoFiles implements FileStore {
 
   private static final int MAX_NAME_BYTES = 255;
 
- private final StorageFence fence;
+  private final StorageFence fence;
   private final Map<NotebookRepo, FileObject> directories = new ConcurrentHashMap<>();
   private final Map<NotebookRepo, Git> histories = new ConcurrentHashMap<>();
   private volatile List<NotebookRepo> storages = List.of();
@@ -67,7 +67,7 @@ public final class RepoFiles implements FileStore {
   }
 
   @Override
- public boolean areFenced() {
+  public boolean areFenced() {
     return !storages.isEmpty() && directories.keySet().containsAll(storages);
   }
 
@@ -80,7 +80,10 @@ public final class RepoFiles implements FileStore {
   @Override
   public Map<String, String> list() throws IOException {
     Map<String, String> paths = new HashMap<>();
-    storages.get(0).list(AuthenticationInfo.ANONYMOUS).forEach((id, n) -> paths.put(id, n.getPath()));
+    storages
+        .get(0)
+        .list(AuthenticationInfo.ANONYMOUS)
+        .forEach((id, n) -> paths.put(id, n.getPath()));
     // For example "draft_.zpln". The metadata has no key for such an id.
     if (paths.keySet().removeIf(id -> id.isEmpty() || id.length() > MAX_NAME_BYTES)) {
       LOGGER.warn("Files without a valid id after the last '_' of their names are not listed");

@@ -74,10 +74,10 @@ final class StoragePath {
   static void requireFolderMove(String from, String to, Collection<String> notes)
       throws IOException {
     if (isRemovalOrRestore(from, to)) {
- return;
- }
- requireFolder(to);
- for (String path : notes) {
+      return;
+    }
+    requireFolder(to);
+    for (String path : notes) {
       if (isTooLong(path)) {
         throw new IOException(
             "Folder "

@@ -87,7 +87,7 @@ public final class TreeActions {
   public void add(Note note, AuthenticationInfo user) throws IOException {
     String path = NoteTree.normal(note.getPath());
     StoragePath.requireNote(path);
- requireFileName(note.getId(), path);
+    requireFileName(note.getId(), path);
     try {
       tree.add(
           note.getId(),
@@ -119,7 +119,7 @@ public final class TreeActions {
       return true;
     }
     // Most storages name the file by the path in memory, which follows the tree at any time.
- boolean byPlace = files.get().store().areFenced();
+    boolean byPlace = files.get().store().areFenced();
     SharedFiles.Use<Boolean> write =
         place -> {
           String path = local.place(note);
@@ -133,7 +133,7 @@ public final class TreeActions {
       LOGGER.debug("Note was moved during its save note={}", note.getId());
     }
     files.get().written(note.getId());
- return true;
+    return true;
   }
 
   public void moveNote(String noteId, String to, AuthenticationInfo user) throws IOException {
@@ -168,7 +168,7 @@ public final class TreeActions {
   private void move(String noteId, String to) throws IOException {
     String path = NoteTree.normal(to);
     StoragePath.requireMove(local.path(noteId).orElse(path), path);
- requireFileName(noteId, path);
+    requireFileName(noteId, path);
     try {
       tree.moveNote(noteId, path);
     } catch (TreeRefusedException e) {
@@ -177,7 +177,7 @@ public final class TreeActions {
   }
 
   @SuppressWarnings("ReferenceEquality") // A new claim loads another object.
- public void removeNote(String noteId) throws IOException {
+  public void removeNote(String noteId) throws IOException {
     Optional<Note> note = member.owned(noteId);
     try {
       member.requireRemovable();
@@ -187,8 +187,8 @@ public final class TreeActions {
     } catch (IOException | RuntimeException e) {
       // Zeppelin has marked the note, so that it could not be saved any more.
       if (note.isPresent() && note.get() == member.owned(noteId).orElse(null)) {
- note.get().setRemoved(false);
-}
+        note.get().setRemoved(false);
+      }
       throw e;
     }
     member.removed(noteId);
@@ -244,7 +244,8 @@ public final class TreeActions {
         if (e.reason() != TreeRefusal.PATH_TAKEN || !target.startsWith(TRASH)) {
           throw e;
         }
-        String other = withoutSlash(target) + SUFFIX.format(LocalDateTime.now(ZoneId.systemDefault()));
+        String other =
+            withoutSlash(target) + SUFFIX.format(LocalDateTime.now(ZoneId.systemDefault()));
         tree.moveFolder(source, other, member.actor(user));
       }
     } catch (TreeRefusedException e) {

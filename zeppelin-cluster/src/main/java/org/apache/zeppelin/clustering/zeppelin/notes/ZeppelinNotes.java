@@ -36,12 +36,12 @@ public final class ZeppelinNotes implements LocalNotes {
 
   private final NoteManager notes;
   private final NotebookRepo storage;
-  
+
   private final ZeppelinRelease zeppelin;
   private final Browsers browsers;
   private final TreeFollower tree;
- private final ZeppelinTree local;
- private final Consumer<String> find;
+  private final ZeppelinTree local;
+  private final Consumer<String> find;
   private final RecoveringRead kept;
   private final Recovery recovery;
 
@@ -85,8 +85,6 @@ public final class ZeppelinNotes implements LocalNotes {
     tree.follow(index);
   }
 
-
-
   @Override
   public void reload(String noteId) throws IOException {
     forget(noteId);
@@ -116,7 +114,10 @@ public final class ZeppelinNotes implements LocalNotes {
       return kept.read(
           () ->
               zeppelin.withNote(
-                  notes, noteId, true, note -> !Recovery.isUnfinished(note) && !recovery.hasRun(note)));
+                  notes,
+                  noteId,
+                  true,
+                  note -> !Recovery.isUnfinished(note) && !recovery.hasRun(note)));
     } catch (IOException e) {
       LOGGER.debug("Note not read without a claim note={}", noteId, e);
       return false;
@@ -140,7 +141,10 @@ public final class ZeppelinNotes implements LocalNotes {
       chars += Objects.toString(paragraph.getText(), "").length();
       InterpreterResult result = paragraph.getReturn();
       if (result != null && result.message() != null) {
-        chars += result.message().stream().mapToLong(m -> Objects.toString(m.getData(), "").length()).sum();
+        chars +=
+            result.message().stream()
+                .mapToLong(m -> Objects.toString(m.getData(), "").length())
+                .sum();
       }
     }
     return Character.BYTES * chars + OBJECT_BYTES * (1 + note.getParagraphCount());
@@ -167,7 +171,8 @@ public final class ZeppelinNotes implements LocalNotes {
   /** Returns a note that this server owns; empty if it is damaged or was removed. */
   public Optional<Note> inMemory(String noteId) throws IOException {
     return listed(noteId)
-        ? unlessDamaged(Optional.empty(), () -> zeppelin.withNote(notes, noteId, false, Optional::of))
+        ? unlessDamaged(
+            Optional.empty(), () -> zeppelin.withNote(notes, noteId, false, Optional::of))
         : Optional.empty();
   }
 
@@ -196,7 +201,8 @@ public final class ZeppelinNotes implements LocalNotes {
     Instant since = Instant.now().minusSeconds(1);
     try {
       return inMemory(noteId).stream()
-          .flatMap(note -> IntStream.range(0, note.getParagraphCount()).mapToObj(note::getParagraph))
+          .flatMap(
+              note -> IntStream.range(0, note.getParagraphCount()).mapToObj(note::getParagraph))
           .map(Paragraph::getDateFinished)
           .anyMatch(end -> end != null && end.toInstant().isAfter(since));
     } catch (IOException e) {

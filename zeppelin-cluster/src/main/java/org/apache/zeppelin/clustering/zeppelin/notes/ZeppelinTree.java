@@ -38,8 +38,6 @@ public final class ZeppelinTree implements LocalTree {
   private final ZeppelinRelease zeppelin;
   private final Listener listener;
 
-  
-
   /** Receives the changes of the list. Must not block. */
   @FunctionalInterface
   public interface Listener {
@@ -172,8 +170,8 @@ public final class ZeppelinTree implements LocalTree {
     NoteManager.Folder former = present.get().getParent();
     present.get().setNotePath(path);
     NoteManager.Folder folder = notes.getOrCreateFolder(parent(path));
- present.get().setParent(folder);
- folder.getNotes().put(name(path), present.get());
+    present.get().setParent(folder);
+    folder.getNotes().put(name(path), present.get());
     former.removeNote(name(paths().put(noteId, path)));
     prune(former);
   }

@@ -98,7 +98,9 @@ abstract class SinceRelease012 extends SinceRelease011 {
         List.of(
             CLOSE,
             PROCESS,
-            PROCESS_COMPLETE, CACHE, DROP,
+            PROCESS_COMPLETE,
+            CACHE,
+            DROP,
             SAVE,
             SOCKET,
             LOAD,

@@ -79,23 +79,28 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       ZeppelinRelease zeppelin,
       NoteManager notes,
       OpenNotes open,
-      Supplier<SearchService> index, IndexWrites writes) {
+      Supplier<SearchService> index,
+      IndexWrites writes) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
     this.unowned = open.unowned();
-    this.follower = new IndexFollower(services.metadata(), stateFile(services.settings()), new IndexFollower.Index() {
- @Override
- public void refresh(String noteId) throws IOException {
-   SearchPages.this.refresh(noteId);
- }
+    this.follower =
+        new IndexFollower(
+            services.metadata(),
+            stateFile(services.settings()),
+            new IndexFollower.Index() {
+              @Override
+              public void refresh(String noteId) throws IOException {
+                SearchPages.this.refresh(noteId);
+              }
 
- @Override
- public void commit() {
-   writes.commit();
- }
-});
+              @Override
+              public void commit() {
+                writes.commit();
+              }
+            });
     this.index = index;
     this.peers = new Peers(services.metadata(), services.clients());
     this.authorities =
@@ -304,7 +309,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   public void close() {
     authorities.close();
     // An interrupt would close the index.
- timer.shutdown();
+    timer.shutdown();
     indexing.shutdownNow();
   }
 }

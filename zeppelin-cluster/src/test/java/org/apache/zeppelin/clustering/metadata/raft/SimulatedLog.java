@@ -48,7 +48,10 @@ public final class SimulatedLog {
     this.scheduler = scheduler;
   }
 
-  /** Sets the listener for the commands of each record and the state after them, which no server has yet. */
+  /**
+   * Sets the listener for the commands of each record and the state after them, which no server has
+   * yet.
+   */
   public void listen(BiConsumer<List<Command>, MetadataView> onCommit) {
     listener = onCommit;
   }

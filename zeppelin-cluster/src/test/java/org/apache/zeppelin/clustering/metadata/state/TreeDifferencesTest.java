@@ -66,7 +66,8 @@ public class TreeDifferencesTest {
     for (int round = 1; round <= 300; round++) {
       SortedTree<Key, Integer> before = tree;
       Key key = new Key(random.nextInt(200_000));
-      tree = tree.get(key) != null && random.nextBoolean() ? tree.remove(key) : tree.put(key, round);
+      tree =
+          tree.get(key) != null && random.nextBoolean() ? tree.remove(key) : tree.put(key, round);
       comparisons = 0;
       List<Integer> found = new ArrayList<>();
       tree.differences(before, changed -> found.add(changed.number));

@@ -344,7 +344,8 @@ public class TreeRulesTest {
       apply(
           EntryCommands.found("n", 0, "/x"),
           Commands.put(Keys.note("n"), "server"),
-          Command.put(new PutCommand(Keys.firing("n"), EntryValue.firing(new FiringEntry(0, List.of())))));
+          Command.put(
+              new PutCommand(Keys.firing("n"), EntryValue.firing(new FiringEntry(0, List.of())))));
       apply(Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, "n")));
       assertEquals(
           format == Format.TREE ? Set.of(Keys.file("n"), Keys.note("n")) : Set.of(),
@@ -396,7 +397,8 @@ public class TreeRulesTest {
     expected.forEach(
         (noteId, path) ->
             assertEquals(
-                path, log.state.get(Keys.path(noteId)).orElseThrow().getValue().getPath().getPath()));
+                path,
+                log.state.get(Keys.path(noteId)).orElseThrow().getValue().getPath().getPath()));
   }
 
   /** The import gives the notes their paths again. */

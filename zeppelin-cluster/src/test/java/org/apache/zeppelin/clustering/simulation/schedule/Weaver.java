@@ -37,7 +37,8 @@ final class Weaver {
           Map.entry(CONCURRENT + "CompletableFuture.get", WOVEN),
           Map.entry(CONCURRENT + "Future.get", WOVEN),
           Map.entry(CONCURRENT + "TimeUnit.sleep", WOVEN),
-          Map.entry("com/google/common/util/concurrent/Uninterruptibles.sleepUninterruptibly", WOVEN),
+          Map.entry(
+              "com/google/common/util/concurrent/Uninterruptibles.sleepUninterruptibly", WOVEN),
           Map.entry(CONCURRENT + "ThreadLocalRandom.current", WOVEN),
           Map.entry(CONCURRENT + "ThreadLocalRandom.nextLong", WOVEN),
           Map.entry(CONCURRENT + "Executors.newSingleThreadScheduledExecutor", WOVEN),

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
-import org.apache.zeppelin.clustering.metadata.Format;
 import static org.junit.Assert.assertEquals;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.junit.Test;
 
 /** Tests which notes a user must own to change a folder. */
@@ -29,7 +29,9 @@ public class FolderChangeTest {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
     NOTES.forEach(metadata::addNote);
     return FolderChange.of(operation, Optional.ofNullable(folder), Optional.ofNullable(destination))
-        .orElseThrow().folders().stream()
+        .orElseThrow()
+        .folders()
+        .stream()
         .flatMap(path -> metadata.local().notes().in(path).keySet().stream())
         .collect(Collectors.toSet());
   }
@@ -50,12 +52,8 @@ public class FolderChangeTest {
   @Test
   public void moveAlsoChangesNotesAtTheNewPath() {
     assertEquals(Set.of("deep", "other"), touched("FOLDER_RENAME", "a/b", "other"));
-    assertEquals(
-        Set.of("in", "deep", "trashed"),
-        touched("MOVE_FOLDER_TO_TRASH", "a", null));
-    assertEquals(
-        Set.of("in", "deep", "trashed"),
-        touched("RESTORE_FOLDER", "~Trash/a", null));
+    assertEquals(Set.of("in", "deep", "trashed"), touched("MOVE_FOLDER_TO_TRASH", "a", null));
+    assertEquals(Set.of("in", "deep", "trashed"), touched("RESTORE_FOLDER", "~Trash/a", null));
   }
 
   @Test

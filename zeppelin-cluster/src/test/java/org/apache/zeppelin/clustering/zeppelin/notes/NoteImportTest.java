@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
-import org.apache.zeppelin.clustering.notes.NoteClaimer;
-import org.apache.zeppelin.clustering.metadata.Format;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -36,6 +34,7 @@ import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
@@ -50,6 +49,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -639,8 +639,7 @@ public class NoteImportTest {
     meanwhile = () -> steps.add("claim");
 
     imports.attempt();
-    List<String> expectedSteps =
-        new ArrayList<>(List.of("permissions [n1]", "claim"));
+    List<String> expectedSteps = new ArrayList<>(List.of("permissions [n1]", "claim"));
     assertEquals(expectedSteps, steps);
     assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
     imports.attempt();

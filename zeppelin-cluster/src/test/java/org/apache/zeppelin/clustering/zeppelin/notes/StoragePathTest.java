@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
-import java.util.List;
 import static org.junit.Assert.assertThrows;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.Test;
 
 public class StoragePathTest {
