@@ -109,7 +109,7 @@ public final class WarmProcesses {
    * the entry of the process.
    *
    * @param first receives the process if it was unused
-   * @return false if the process has ended or is being stopped, and must not be used
+   * @return false if the process was replaced or is being stopped, and must not be used
    */
   boolean use(ProcessRef process, Consumer<ProcessRef> first) {
     String group = process.getInterpreterGroupId();
@@ -123,7 +123,8 @@ public final class WarmProcesses {
       // The local view then has a stop that was committed before.
       mark = Blocking.await(metadata.get(PREFIX + group));
     }
-    return isUsable(process);
+    // The copy of a manager that lags can still lack the claim.
+    return isUsable(process) || metadata.local().version(ProcessCommands.key(group)) == 0;
   }
 
   /** False if the process has ended or is being stopped, according to the local view. */

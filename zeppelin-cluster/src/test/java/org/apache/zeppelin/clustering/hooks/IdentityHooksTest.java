@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import static org.junit.Assert.assertEquals;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.lang.reflect.Field;
 import java.util.List;
@@ -45,9 +47,13 @@ public class IdentityHooksTest {
         .apply(new ByteBuddy().redefine(type, files), TypeDescription.ForLoadedType.of(type))
         .make()
         .load(type.getClassLoader(), reloading);
-    PresentCluster present = new PresentCluster(mock(Cluster.class));
+    Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
+    when(cluster.storages().place("copy", "/copy")).thenReturn("/former");
+    PresentCluster present = new PresentCluster(cluster);
     try {
-      assertEquals("copy", storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS).getId());
+      Note note = storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS);
+      assertEquals("copy", note.getId());
+      assertEquals("/copy", note.getPath());
     } finally {
       present.close();
       reloading.reset(type);
