@@ -135,6 +135,9 @@ final class Audience implements AutoCloseable {
     List<JsonObject> known = new ArrayList<>();
     JsonObject together = company.getOrDefault(browser, Rules.ALONE);
     for (JsonObject message : heard(browser)) {
+      if (Rules.isLostTrash(message)) {
+        continue;
+      }
       if (!Rules.isTogether(message)) {
         known.add(message);
       } else if (!Rules.data(message).equals(together)) {

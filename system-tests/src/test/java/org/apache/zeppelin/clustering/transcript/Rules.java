@@ -80,6 +80,15 @@ final class Rules {
   }
 
   /**
+   * True for an error that only a plain Zeppelin has: it loses the folder of the trash when it
+   * empties it, and so cannot empty it again.
+   */
+  static boolean isLostTrash(JsonObject message) {
+    return message.get("op").getAsString().equals("ERROR_INFO")
+        && data(message).toString().contains("Can not find folder: /~Trash\"");
+  }
+
+  /**
    * True for messages that are not compared.
    *
    * <ul>

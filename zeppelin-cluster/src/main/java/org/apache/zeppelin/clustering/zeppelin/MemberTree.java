@@ -10,11 +10,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
@@ -37,11 +40,12 @@ import org.slf4j.LoggerFactory;
 
 /** Creates, starts and closes the classes for the tree of notes. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
-final class MemberTree implements TreeActions.Member, AutoCloseable {
+final class MemberTree implements TreeActions.Member, MetadataListener, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberTree.class);
 
-  private static final long CHECK_MILLIS = 500;
+  private static final long CHECK_MILLIS = 250;
+  private static final String RELOADED = "notes/reloaded";
 
   private final ClusterServices services;
   private final Metadata metadata;
@@ -69,7 +73,7 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
     this.services = services;
     this.metadata = services.metadata();
     this.member = member;
-    this.local = new ZeppelinTree(known, zeppelin, this::changed);
+    this.local = new ZeppelinTree(known, zeppelin, this::listChanged);
     boolean shared = services.storage().isEmpty();
     this.follower = new TreeFollower(metadata, local, shared);
     this.listing =
@@ -111,6 +115,7 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
 
   void start() {
     watches.add(metadata.watch(follower));
+    watches.add(metadata.watch(this));
     listing.ifPresent(each -> watches.add(metadata.watch(each)));
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
@@ -143,6 +148,9 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
   void reload() throws IOException {
     try {
       compare();
+      // As in Zeppelin, all pages get the list, also if it is unchanged.
+      PublishCommand reloaded = new PublishCommand().setTopic(RELOADED).setPayload(new byte[0]);
+      Blocking.await(metadata.commit(List.of(Command.publish(reloaded))));
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Notes not reloaded from the storage", e);
       throw new IOException(
@@ -191,7 +199,14 @@ final class MemberTree implements TreeActions.Member, AutoCloseable {
     return follower.hasTree(metadata.local());
   }
 
-  private void changed(List<String> moved, List<String> removed) {
+  @Override
+  public void published(long index, String topic, byte[] payload) {
+    if (topic.equals(RELOADED)) {
+      member.access().noteList().changed();
+    }
+  }
+
+  private void listChanged(List<String> moved, List<String> removed) {
     member.openNotes().moved(moved);
     member.openNotes().listChanged();
     member.access().noteList().changed();

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
@@ -161,7 +162,13 @@ public final class ClusterServices {
 
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
-    return servers.unready(storage.map(OwnStorage::isUsable).orElse(true));
+    return servers.unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed));
+  }
+
+  /** A new cluster lists its shared storage first. An upgraded one serves its users meanwhile. */
+  private boolean isListed() {
+    return metadata.local().version(Keys.STORAGE_LISTED) > 0
+        || (joined && !metadataServer.identity().isCreated());
   }
 
   private ProcessConnector connector(RpcSockets sockets) {

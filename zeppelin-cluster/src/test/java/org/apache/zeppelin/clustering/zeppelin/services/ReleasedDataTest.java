@@ -36,9 +36,9 @@ import org.junit.runners.Parameterized.Parameters;
 
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
- * 6b85c655, formats 2 and 3 by 59e6c84c. Each is the zeppelin.cluster.dir of a single real server
- * with one note, its permissions and a credential, as a zip file in Base64. Never change them; add
- * one for a new format.
+ * 6b85c655, formats 2 and 3 by 59e6c84c, 4 and 5 by the commit that has added them. Each is the
+ * zeppelin.cluster.dir of a single real server with one note, its permissions and a credential, as
+ * a zip file in Base64. Never change them; add one for a new format.
  */
 @RunWith(Parameterized.class)
 public class ReleasedDataTest {
@@ -52,7 +52,7 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, Format.OWN_NOTES).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
@@ -97,6 +97,9 @@ public class ReleasedDataTest {
       assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
       assertEquals(format, metadata.local().format().number());
+      if (format >= Format.OWN_NOTES) {
+        assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
+      }
       if (settings.storage().own()) {
         String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
         OwnStorage storage = services.storage().orElseThrow();
