@@ -225,7 +225,15 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
    */
   public void awaitOnline(int servers) throws IOException, InterruptedException {
     awaitSessions(servers);
-    if (!sharesStorage()) {
+    if (sharesStorage()) {
+      for (int server = 1; server <= servers; server++) {
+        int asked = server;
+        await(
+            "the first listing on server " + server,
+            () -> health(asked, "readiness").body(),
+            body -> !body.contains("The storage of notes is not ready"));
+      }
+    } else {
       await(
           "the end of the import",
           () -> servers(1),
