@@ -35,7 +35,7 @@ final class TreeClients {
   private static final String GONE = "a removed note cannot be read";
   private static final String BLIND = "organizers: pages that did not show the present list";
   private static final String TRASH = "/~Trash";
-  private static final Pattern BUSY = Pattern.compile("(?i)being moved|busy|lock of the tree");
+  private static final Pattern BUSY = Pattern.compile("(?i)being moved|busy");
   private static final Pattern ERROR = Pattern.compile("\"op\":\\s*\"(ERROR|AUTH)_INFO\"");
   private static final Pattern LIST = Pattern.compile("\"op\":\\s*\"NOTES_INFO\"");
   private static final Pattern EDIT = Pattern.compile(" edit ([0-9]+)");

@@ -260,9 +260,11 @@ public class CronIT {
   /** Server 3 must not show what its own index had before the crash. */
   @Test
   public void aServerThatWasDownHasTheSchedulesAndTextsOfThatTime() throws Exception {
-    String edited = ann.note(3, "edited-while-down");
-    String paragraph = "/notebook/" + edited + "/paragraph/" + ann.paragraph(3, edited, "%md");
-    ann.put(3, paragraph, Map.of("text", "%md heron"));
+    // Zeppelin indexes the text of an imported note, but not a text that was set through REST.
+    Map<String, Object> note =
+        Map.of("name", "edited-while-down", "paragraphs", List.of(Map.of("text", "%md heron")));
+    String edited = ann.post(3, "/notebook/import", note).getAsString();
+    String paragraph = "/notebook/" + edited + "/paragraph/" + ann.paragraphIds(3, edited).get(0);
     String removed = ann.note(3, "ostrich");
     awaitFound("heron", edited, true);
     awaitFound("ostrich", removed, true);

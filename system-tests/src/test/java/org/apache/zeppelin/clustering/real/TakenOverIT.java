@@ -74,7 +74,8 @@ public class TakenOverIT {
       assertFalse("credentials in the Raft log", holds(raft, SECRET));
 
       String copy = copy(dir.resolve("notebook"), note);
-      assertEquals(403, status(again, copy));
+      // As on a plain Zeppelin.
+      assertEquals(404, status(again, copy));
       again.get(1, "/notebook-repositories/reload");
       assertEquals(200, status(again, copy));
       assertEquals(200, status(bob, copy));

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -29,10 +30,10 @@ public final class WarmBench {
   private static final long KIBIBYTES_PER_MEGABYTE = 1_024;
 
   /** The runs between two real starts. Warm-ups pause during a real start, and go on meanwhile. */
-  private static final long RUNS_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final int RUNS = 12;
 
-  /** Between two runs. On a small machine without a free processor, nothing would be warmed. */
-  private static final long PAUSE_MILLIS = 200;
+  /** From one run to the next. On a machine without a free processor, nothing would be warmed. */
+  private static final long PACE_MILLIS = 250;
 
   /** So many processes fit into the default budget of memory, on a machine of any size. */
   private static final int FITTING = 4;
@@ -49,6 +50,7 @@ public final class WarmBench {
   private final int rounds;
   private final Report report;
   private final AtomicLong lastNoteNanos = new AtomicLong();
+  private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
   private long nineOClock;
   private RealCluster cluster;
   private RealCluster ann;
@@ -133,9 +135,10 @@ public final class WarmBench {
         browser.get().close();
       }
       report.add("until the last note has arrived", "ms", ServedNote.millis(lastNoteNanos.get()));
-      addProcesses();
+      addProcesses(noteId);
     } finally {
       threads.shutdownNow();
+      pace.shutdownNow();
     }
   }
 
@@ -164,16 +167,24 @@ public final class WarmBench {
     return all;
   }
 
+  /** Returns the times of a user's runs, which come at a steady pace. */
   private Samples runs(String noteId) throws Exception {
     String paragraphId = ann.paragraphIds(1, noteId).get(0);
-    List<Long> nanos = new ArrayList<>();
-    for (long end = System.nanoTime() + RUNS_NANOS; System.nanoTime() - end < 0; ) {
-      long begin = System.nanoTime();
-      ann.run(1, noteId, paragraphId).success();
-      nanos.add(System.nanoTime() - begin);
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    Callable<Long> run =
+        () -> {
+          long begin = System.nanoTime();
+          ann.run(1, noteId, paragraphId).success();
+          return System.nanoTime() - begin;
+        };
+    List<Future<Long>> planned = new ArrayList<>();
+    for (int number = 0; number < RUNS; number++) {
+      planned.add(pace.schedule(run, number * PACE_MILLIS, TimeUnit.MILLISECONDS));
     }
-    return new Samples(nanos.stream().mapToLong(Long::longValue).toArray());
+    long[] nanos = new long[RUNS];
+    for (int number = 0; number < RUNS; number++) {
+      nanos[number] = planned.get(number).get();
+    }
+    return new Samples(nanos);
   }
 
   private List<JsonObject> ofCrowd(String state) throws IOException, InterruptedException {
@@ -184,11 +195,11 @@ public final class WarmBench {
         .collect(Collectors.toList());
   }
 
-  private void addProcesses() throws Exception {
+  private void addProcesses(String noteId) throws Exception {
     report.add("warm processes at the end of the runs", "", ofCrowd("RUNNING").size());
     ann.await("the end of the budget", () -> ofCrowd("RUNNING"), all -> all.size() >= FITTING);
-    // Time for a start beyond the budget.
-    TimeUnit.NANOSECONDS.sleep(RUNS_NANOS);
+    // A start beyond the budget would happen during these runs.
+    report.add(RUN + ", with a full budget", "ms", runs(noteId).median());
     List<JsonObject> warm = ofCrowd("RUNNING");
     long kibibytes = 0;
     for (JsonObject process : warm) {
