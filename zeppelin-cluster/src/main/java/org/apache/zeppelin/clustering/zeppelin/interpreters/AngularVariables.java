@@ -57,14 +57,24 @@ public final class AngularVariables {
     return attaching.isSet();
   }
 
-  /**
-   * Records that a paragraph of this server had the process started, or is the first in a warm one.
-   * No other server has used it.
-   */
+  /** Records that a paragraph of this server had the process started. No other has used it. */
   void started(String interpreterGroupId, long epoch) {
     // Processes that have ended before their first use.
     epochsStartedHere.keySet().removeIf(group -> processes.running(group).isEmpty());
     epochsStartedHere.put(interpreterGroupId, epoch);
+  }
+
+  /**
+   * Records that a paragraph of this server is the first in a warm process. Zeppelin can only
+   * replace all variables, also those of precode, so it may do that only to send those of notes.
+   */
+  void firstInWarm(ManagedInterpreterGroup group, long epoch) {
+    for (AngularObject<?> object : group.getAngularObjectRegistry().getAllWithGlobal("")) {
+      if (object.getNoteId() != null) {
+        started(group.getId(), epoch);
+        return;
+      }
+    }
   }
 
   /**

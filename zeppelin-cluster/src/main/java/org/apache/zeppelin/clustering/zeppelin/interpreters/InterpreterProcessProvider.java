@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -102,6 +103,7 @@ public final class InterpreterProcessProvider {
     }
     CurrentParagraph.Notice notice = paragraph.notice();
     boolean ran = cluster.processes().running(group.getId()).isPresent();
+    AtomicLong firstInWarm = new AtomicLong(-1);
     try {
       RunningProcess process =
           paragraph.recovering() || variables.attaching()
@@ -110,11 +112,13 @@ public final class InterpreterProcessProvider {
                   request(group, userName, properties),
                   notice::show,
                   paragraph::cancelled,
-                  first -> variables.started(group.getId(), first.getEpoch()));
+                  first -> firstInWarm.set(first.getEpoch()));
       notice.remove();
       // Zeppelin's launchers also add properties to the object of their caller.
       PropertyDiffs.apply(process.properties(), properties);
-      if (!ran && startedFor(paragraph.noteId(), process)) {
+      if (firstInWarm.get() == process.epoch()) {
+        variables.firstInWarm(group, process.epoch());
+      } else if (!ran && startedFor(paragraph.noteId(), process)) {
         variables.started(group.getId(), process.epoch());
       }
       if (inUse && place.get().process().epoch() == process.epoch()) {
