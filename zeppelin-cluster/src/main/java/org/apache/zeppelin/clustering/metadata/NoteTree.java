@@ -17,7 +17,11 @@ public interface NoteTree {
    * blank name. Zeppelin finds the same note for both. Replicas use this, so it never changes.
    */
   static String normal(String path) {
-    String[] parts = path.split("/");
+    int end = path.length();
+    while (end > 0 && path.charAt(end - 1) == '/') {
+      end--;
+    }
+    String[] parts = path.substring(0, end).split("/", -1);
     StringBuilder normal = new StringBuilder();
     for (int i = 0; i < parts.length; i++) {
       if (i == parts.length - 1 || !parts[i].isBlank()) {

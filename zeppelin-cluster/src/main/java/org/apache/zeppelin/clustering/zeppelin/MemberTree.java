@@ -151,6 +151,10 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
       // As in Zeppelin, all pages get the list, also if it is unchanged.
       PublishCommand reloaded = new PublishCommand().setTopic(RELOADED).setPayload(new byte[0]);
       Blocking.await(metadata.commit(List.of(Command.publish(reloaded))));
+    } catch (MetadataException e) {
+      LOGGER.warn("Notes not reloaded", e);
+      throw new IOException(
+          "The list of notes was not reloaded, because the cluster did not answer. Try again");
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Notes not reloaded from the storage", e);
       throw new IOException(

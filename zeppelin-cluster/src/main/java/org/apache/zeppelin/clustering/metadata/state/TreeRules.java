@@ -47,9 +47,10 @@ final class TreeRules {
       return Optional.of("the change of the tree of notes is unknown to this release");
     }
     TreeStep step = command.getStep();
-    if (EnumSet.of(TreeStep.DRAFT, TreeStep.MOVE_NOTE, TreeStep.MOVE_FOLDER).contains(step)
-            && !command.isSetPath()
-        || step == TreeStep.DRAFT && !command.isSetSession()) {
+    boolean needsPath =
+        EnumSet.of(TreeStep.DRAFT, TreeStep.MOVE_NOTE, TreeStep.MOVE_FOLDER).contains(step);
+    if ((needsPath && !command.isSetPath())
+        || (step == TreeStep.DRAFT && !command.isSetSession())) {
       return Optional.of("the path or the session of " + step + " is missing");
     }
     if (!isAboutFolder(command)) {

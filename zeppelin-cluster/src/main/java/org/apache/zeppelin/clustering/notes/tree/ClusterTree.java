@@ -74,6 +74,7 @@ public final class ClusterTree {
    * @param first returns, for a session, further commands for the same request
    * @param load puts the note into memory
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The writer retries; a conflict means a save.
   public void add(
       String noteId, String path, Function<String, List<Command>> first, OwnerAction load)
       throws IOException {

@@ -53,7 +53,7 @@ public interface FileStore {
    * Moves or deletes a file. Can be repeated.
    *
    * @param session under which this server has claimed the note
-   * @return false if a file of a removed note may be left
+   * @return false if the file of a removed note was not found, or may be left
    */
   boolean move(String session, Move move) throws IOException;
 

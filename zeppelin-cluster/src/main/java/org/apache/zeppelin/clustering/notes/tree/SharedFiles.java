@@ -2,13 +2,16 @@
 package org.apache.zeppelin.clustering.notes.tree;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -44,6 +47,11 @@ public final class SharedFiles implements MetadataListener {
   /** Notes that are claimed together. A user who opens one of them waits for all. */
   private static final int MOVED_TOGETHER = 50;
 
+  private static final int MAX_SKIPPED_CHECKS = 240;
+
+  /** After a listing, one check passes without one for each so many files. */
+  private static final int LISTED_PER_CHECK = 500;
+
   private final Metadata metadata;
   private final TreeFollower follower;
   private final StorageListing listing;
@@ -53,10 +61,18 @@ public final class SharedFiles implements MetadataListener {
   private final StripedLocks locks = new StripedLocks();
   private final AtomicBoolean woken = new AtomicBoolean();
 
-  private volatile String reported = "";
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+  /** Removed notes whose file this server has deleted, and which still have permissions. */
+  private final Set<String> deleted = ConcurrentHashMap.newKeySet();
 
   /** Accessed only by the executor. */
   private Map<String, Long> seen = Map.of();
+
+  private long checks;
+  private long nextListing;
+  private long nextRetry;
+  private int retryPause;
 
   /** Reads or writes the file of a note. */
   @FunctionalInterface
@@ -145,8 +161,12 @@ public final class SharedFiles implements MetadataListener {
       return path;
     }
     if (openNotes.owners().owns(noteId)) {
-      // The history of a note begins at its present path.
-      return use(noteId, moved -> moved);
+      try {
+        // The history of a note begins at its present path.
+        return use(noteId, moved -> moved);
+      } catch (IOException e) {
+        report(e);
+      }
     }
     return formerPlace(behind.get()).or(() -> path);
   }
@@ -178,6 +198,7 @@ public final class SharedFiles implements MetadataListener {
   private void move(Collection<String> noteIds) throws IOException {
     List<FileStore.Move> moved = new ArrayList<>();
     List<List<Command>> done = new ArrayList<>();
+    List<String> gone = new ArrayList<>();
     IOException failure = null;
     for (String noteId : noteIds) {
       try {
@@ -190,9 +211,11 @@ public final class SharedFiles implements MetadataListener {
                   MetadataView view = metadata.local();
                   Optional<FileStore.Move> move = pending(view, noteId);
                   if (move.isPresent()) {
-                    boolean gone = store.move(session, move.get()) && move.get().to().isEmpty();
+                    if (store.move(session, move.get()) && move.get().to().isEmpty()) {
+                      gone.add(noteId);
+                    }
                     moved.add(move.get());
-                    done.add(followed(view, noteId, claim, gone));
+                    done.add(followed(view, noteId, claim));
                   }
                 });
       } catch (IOException | RuntimeException e) {
@@ -202,23 +225,37 @@ public final class SharedFiles implements MetadataListener {
       }
     }
     store.record(moved);
+    deleted.addAll(gone);
     commitEach(done);
     if (failure != null) {
       throw failure;
     }
   }
 
-  /** A file that is left must not become public, so its note keeps its permissions. */
-  private static List<Command> followed(
-      MetadataView view, String noteId, long claim, boolean gone) {
+  private static List<Command> followed(MetadataView view, String noteId, long claim) {
     String key = Keys.file(noteId);
-    List<Command> commands = new ArrayList<>();
-    commands.add(EntryCommands.remove(key, EntryCommands.version(view.get(key))));
-    commands.add(owned(noteId, claim));
-    if (gone) {
-      commands.add(EntryCommands.remove(Keys.permission(noteId)));
+    return List.of(
+        EntryCommands.remove(key, EntryCommands.version(view.get(key))), owned(noteId, claim));
+  }
+
+  /**
+   * Deletes the permissions of removed notes that have no file left. Zeppelin can leave a second
+   * file with the same id in any folder. A reload adds it, and it must not be public then.
+   */
+  private void forgetDeleted() throws IOException {
+    Set<String> noteIds = Set.copyOf(deleted);
+    nextListing = checks + MAX_SKIPPED_CHECKS;
+    Set<String> listed = store.list().keySet();
+    List<List<Command>> requests = new ArrayList<>();
+    for (String noteId : Sets.difference(noteIds, listed)) {
+      requests.add(
+          List.of(
+              EntryCommands.requireAbsent(Keys.path(noteId)),
+              EntryCommands.remove(Keys.permission(noteId))));
     }
-    return commands;
+    commitEach(requests);
+    deleted.removeAll(noteIds);
+    nextListing = checks + listed.size() / LISTED_PER_CHECK;
   }
 
   /** The requests can share a log entry. A conflict of a first command is no failure. */
@@ -247,13 +284,25 @@ public final class SharedFiles implements MetadataListener {
     executor.execute(() -> moveAll(true));
   }
 
-  /** Finishes the moves that no server has worked on since the last call. */
+  /** Finishes the moves that no server has worked on since the last call. Retries less and less. */
   public void check() {
+    checks++;
     Map<String, Long> behind = metadata.local().versions(Keys.FILE_PREFIX);
-    if (!behind.isEmpty() && behind.equals(seen)) {
+    if (behind.isEmpty()) {
+      reported.clear();
+    }
+    if (behind.isEmpty() || !behind.equals(seen)) {
+      retryPause = 1;
+      nextRetry = checks + 1;
+    } else if (checks >= nextRetry) {
       moveAll(true);
+      nextRetry = checks + retryPause;
+      retryPause = Math.min(2 * retryPause, MAX_SKIPPED_CHECKS);
     }
     seen = behind;
+    if (!deleted.isEmpty() && checks >= nextListing) {
+      attempt(this::forgetDeleted);
+    }
   }
 
   private void moveAll(boolean alsoUnowned) {
@@ -283,8 +332,7 @@ public final class SharedFiles implements MetadataListener {
   }
 
   private void report(Exception failure) {
-    if (!reported.equals(failure.toString())) {
-      reported = failure.toString();
+    if (reported.add(failure.toString())) {
       LOGGER.warn("Files of notes have not followed the tree yet, retrying", failure);
     }
   }

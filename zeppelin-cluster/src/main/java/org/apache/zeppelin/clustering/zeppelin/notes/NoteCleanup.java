@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Cancels the runs of a removed note and removes its variables from interpreters. Plain Zeppelin
- * would restart these interpreters for all users, while the tree of notes is locked. Processes that
- * only this note has used are ended by their managers.
+ * would restart these interpreters for all users. Processes that only this note has used are ended
+ * by their managers.
  *
  * <p>Any thread may call; no call blocks.
  */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -162,15 +161,7 @@ public final class RepoFiles implements FileStore {
         storage.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
       }
     }
-    return move.to().isPresent()
-        || !places.isEmpty()
-            && !(directory && hasSibling(file(storage, noteId, places.get(0)), noteId));
-  }
-
-  /** Zeppelin leaves the former file when it changes the name of a note in memory. */
-  private static boolean hasSibling(Path file, String noteId) {
-    String[] names = file.getParent().toFile().list();
-    return names != null && Stream.of(names).anyMatch(n -> n.endsWith("_" + noteId + ".zpln"));
+    return move.to().isPresent() || !places.isEmpty();
   }
 
   @Override

@@ -6,7 +6,9 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doCallRealMethod;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -72,6 +75,7 @@ public class TreeActionsTest {
   private ZeppelinTree local;
   private TreeFollower follower;
   private OpenNotes openNotes;
+  private RepoFiles store;
   private SharedFiles files;
   private TreeActions actions;
 
@@ -116,7 +120,7 @@ public class TreeActionsTest {
             metadata, servers, follower, directory.fence, directory.files, paths -> {});
     listing.reload();
     // Without the hooks, the storage names a file by the path in memory, like a remote one.
-    RepoFiles store = spy(directory.files);
+    store = spy(directory.files);
     doReturn(false).when(store).areFenced();
     files = new SharedFiles(metadata, follower, listing, openNotes, store, Runnable::run);
     ClusterTree tree = new ClusterTree(metadata, servers, follower, openNotes, retrying, MAX_NOTES);
@@ -267,8 +271,36 @@ public class TreeActionsTest {
     actions.removeNote("1");
     assertRefused("it was removed", () -> actions.save(note, USER));
     assertTree(Map.of());
+    files.check();
     assertEquals(Set.of(), ids(Keys.PERMISSION_PREFIX));
     verify(member).removed("1");
+  }
+
+  @Test
+  public void aRemovedNoteKeepsItsPermissionsIfAnyFolderHasASecondFileWithItsId()
+      throws IOException {
+    create("1", "/a/x");
+    directory.write("1", "/a/former name", "private");
+    metadata.setOwners("1", "ann");
+    actions.moveNote("1", "/~Trash/a/x", USER);
+    actions.removeFolder("/~Trash", USER);
+    files.check();
+    assertEquals(Set.of("/a/former name_1"), directory.texts().keySet());
+    assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+  }
+
+  @Test
+  public void aFileThatCannotBeMovedIsReadWhereItIsAndRetriedLessAndLess() throws IOException {
+    create("1", "/a/x");
+    doThrow(new IOException("read-only")).when(store).move(any(), any());
+    metadata.apply(new TreeCommand(TreeStep.MOVE_FOLDER, "/a").setPath("/b"));
+    assertEquals(Optional.of("/a/x"), files.find("1"));
+    IntStream.range(0, 1_000).forEach(each -> files.check());
+    verify(store, atMost(20)).move(any(), any());
+
+    doCallRealMethod().when(store).move(any(), any());
+    IntStream.range(0, 250).forEach(each -> files.check());
+    assertTree(Map.of("1", "/b/x"));
   }
 
   /** Zeppelin marks a note as removed before it calls its list of notes. */
@@ -314,6 +346,7 @@ public class TreeActionsTest {
     actions.removeFolder("/b", USER);
     assertEquals(Set.of("/a/x_1"), directory.texts().keySet());
     assertEquals(Optional.empty(), files.find("1"));
+    files.check();
     assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
   }
 
