@@ -211,6 +211,14 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
               2: ClusterManagerService.UnavailableException unavailable),
 
   /**
+   * As storeSegment, for segments that need no older ones. Each call has its content. Earlier
+   * releases lack this call.
+   */
+  void storeSegments(1: list<SegmentCall> calls)
+      throws (1: ClusterManagerService.RefusedException refused,
+              2: ClusterManagerService.UnavailableException unavailable),
+
+  /**
    * The part of a segment that begins at the offset: 4 MiB, or less at the end of the file. Empty if
    * the called server does not have the segment.
    */

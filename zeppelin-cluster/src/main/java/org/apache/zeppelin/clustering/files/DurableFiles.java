@@ -92,8 +92,8 @@ public class DurableFiles {
       for (Map.Entry<Path, Path> each : unfinished.entrySet()) {
         Path directory = each.getKey().getParent();
         if (!Files.isDirectory(directory)) {
-          created.push(Files.createDirectory(directory));
-          PrivateFiles.make(directory);
+          PrivateFiles.createFolder(directory);
+          created.push(directory);
         }
         created.push(Files.move(each.getValue(), each.getKey(), StandardCopyOption.ATOMIC_MOVE));
       }

@@ -252,6 +252,11 @@ public final class DeferredService implements ClusterService.Iface {
   }
 
   @Override
+  public void storeSegments(List<SegmentCall> calls) throws TException {
+    segments().storeSegments(calls);
+  }
+
+  @Override
   public List<ByteBuffer> readSegments(List<SegmentCall> wanted) throws TException {
     return segments().readSegments(wanted);
   }

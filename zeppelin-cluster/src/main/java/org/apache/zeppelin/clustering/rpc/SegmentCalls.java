@@ -12,6 +12,8 @@ public interface SegmentCalls {
 
   void storeSegment(SegmentCall call) throws TException;
 
+  void storeSegments(List<SegmentCall> calls) throws TException;
+
   ByteBuffer readSegment(String noteId, SegmentPointer segment, long offset) throws TException;
 
   List<ByteBuffer> readSegments(List<SegmentCall> segments) throws TException;

@@ -3,13 +3,16 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.content.NoteSave;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -17,11 +20,13 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.StoredText;
 
 /**
  * Makes a save durable: stores its segment on a majority of replicas, then commits the pointer. Any
@@ -96,6 +101,38 @@ final class NoteCommitter {
           return save.step();
       }
     }
+  }
+
+  /**
+   * Saves the first texts of many small notes, with one call to each replica and one request.
+   *
+   * @param texts by note id; not empty
+   * @param with as for {@link #save}
+   * @throws IOException if none was saved
+   * @throws MetadataException if the outcome is unknown
+   */
+  void saveNew(long claim, Map<String, byte[]> texts, List<Command> with) throws IOException {
+    Replicas replicas = replicas();
+    Map<String, NewSegment> segments = new HashMap<>();
+    List<NoteSave> saves = new ArrayList<>();
+    texts.forEach(
+        (noteId, text) -> {
+          NewSegment segment =
+              NewSegment.of(noteId, next(claim), StoredText.NONE, text).orElseThrow();
+          segments.put(noteId, segment);
+          saves.add(
+              new NoteSave(
+                  noteId, claim, 0, new ContentEntry(Pointers.to(segment.ref())), replicas));
+        });
+    replication.send(saves.get(0), segments);
+    List<Command> commands = new ArrayList<>();
+    saves.forEach(save -> commands.addAll(save.commands()));
+    commands.addAll(with);
+    Result result = Blocking.await(metadata.commit(commands));
+    if (result.getCode() != ResultCode.OK) {
+      throw new IOException("the notes were not saved: " + result.getCode());
+    }
+    lastIndex.accumulateAndGet(result.getIndex(), Math::max);
   }
 
   /**

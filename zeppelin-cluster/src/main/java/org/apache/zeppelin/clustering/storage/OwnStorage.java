@@ -56,6 +56,7 @@ public final class OwnStorage implements AutoCloseable {
   private final SegmentReplication replication;
   private final SaveCoalescer writes = new SaveCoalescer();
   private final UnsavedNotes unsaved = new UnsavedNotes();
+  private final NoteCommitter committer;
   private final NoteTexts texts;
   private final NoteRevisions revisions;
   private final NotePaths paths;
@@ -105,7 +106,7 @@ public final class OwnStorage implements AutoCloseable {
     this.replication =
         new SegmentReplication(metadata.serverId(), disk, transfer, System::nanoTime);
     NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
-    NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
+    this.committer = new NoteCommitter(metadata, replication, recent);
     this.extra = committer.extra();
     this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);
     this.revisions =
@@ -192,6 +193,19 @@ public final class OwnStorage implements AutoCloseable {
   public void importNote(String noteId, long claim, String path, byte[] text) throws IOException {
     texts.save(noteId, claim, List.of(EntryCommands.found(noteId, 0, path)), text);
     texts.forget(noteId);
+  }
+
+  /**
+   * As {@link #importNote}, for many small notes without revisions. One request saves all or none.
+   *
+   * @param paths by note id; not empty
+   * @param texts by note id
+   */
+  public void importNotes(long claim, Map<String, String> paths, Map<String, byte[]> texts)
+      throws IOException {
+    List<Command> found = new ArrayList<>();
+    paths.forEach((noteId, path) -> found.add(EntryCommands.found(noteId, 0, path)));
+    committer.saveNew(claim, texts, found);
   }
 
   /** State of the notes on the disk of this server. Returns at once. */

@@ -70,19 +70,28 @@ final class SegmentReplication implements AutoCloseable {
    *     reason
    */
   void send(NoteSave save, String noteId, NewSegment segment) throws IOException {
+    send(save, Map.of(noteId, segment));
+  }
+
+  /**
+   * As the method for one segment.
+   *
+   * @param save counts the replicas that have all the segments
+   * @param segments by note id; if there are several, they are small and need no older ones
+   */
+  void send(NoteSave save, Map<String, NewSegment> segments) throws IOException {
     long version = save.replicasVersion();
     Set<String> waiting = save.missing();
     waiting.add(self);
     BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
     // Calls that have not begun when the save is durable are dropped, and free the memory.
-    AtomicReference<NewSegment> unsent = new AtomicReference<>(segment);
+    AtomicReference<Map<String, NewSegment>> unsent = new AtomicReference<>(segments);
     AtomicBoolean failed = new AtomicBoolean();
     Map<String, String> failures = new TreeMap<>();
-    transfer.offer(segment);
+    segments.values().forEach(transfer::offer);
     try {
-      waiting.forEach(
-          server -> start(server, answers, () -> store(server, noteId, unsent.get(), failed)));
-      long timeoutMillis = transfer.timeoutMillis(segment);
+      waiting.forEach(server -> start(server, answers, () -> store(server, unsent.get(), failed)));
+      long timeoutMillis = transfer.timeoutMillis(segments.values().iterator().next());
       long endNanos = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
       while (!waiting.isEmpty() && save.step() == NoteSave.Step.SEND) {
         Answer answer = answers.poll(endNanos - nanoTicker.getAsLong(), TimeUnit.NANOSECONDS);
@@ -103,11 +112,11 @@ final class SegmentReplication implements AutoCloseable {
       throw new IOException("the request was interrupted", e);
     } finally {
       unsent.set(null);
-      transfer.withdraw(segment);
+      segments.values().forEach(transfer::withdraw);
       if (save.step() == NoteSave.Step.SEND) {
         // If this server is still writing the segment, that thread deletes it.
         failed.set(true);
-        start(self, answers, () -> delete(noteId, segment));
+        start(self, answers, () -> delete(segments));
       }
     }
     if (save.step() == NoteSave.Step.SEND) {
@@ -134,13 +143,14 @@ final class SegmentReplication implements AutoCloseable {
     return text.toString();
   }
 
-  private Answer delete(String noteId, NewSegment segment) {
+  private Answer delete(Map<String, NewSegment> segments) {
     try {
-      disk.store().delete(noteId, segment.ref().id());
+      for (Map.Entry<String, NewSegment> each : segments.entrySet()) {
+        disk.store().delete(each.getKey(), each.getValue().ref().id());
+      }
       return new Answer(self, null);
     } catch (IOException | RuntimeException e) {
-      LOG.warn(
-          "Segment of a failed save not deleted note={} segment={}", noteId, segment.ref().id(), e);
+      LOG.warn("Segment of a failed save not deleted notes={}", segments.keySet(), e);
       return new Answer(self, e);
     }
   }
@@ -148,22 +158,28 @@ final class SegmentReplication implements AutoCloseable {
   /**
    * @param failed true if the save has failed, and this server does not keep the segment
    */
-  private Answer store(String server, String noteId, NewSegment segment, AtomicBoolean failed) {
+  private Answer store(String server, Map<String, NewSegment> segments, AtomicBoolean failed) {
     try {
-      if (segment == null) {
+      if (segments == null) {
         throw new IOException("not sent, because the save had ended");
       }
-      if (server.equals(self)) {
+      String noteId = segments.keySet().iterator().next();
+      NewSegment segment = segments.get(noteId);
+      if (segments.size() > 1) {
+        transfer.sendAll(server, segments);
+      } else if (server.equals(self)) {
         disk.store().write(noteId, segment);
+      } else {
+        transfer.send(server, noteId, segment);
+      }
+      if (server.equals(self)) {
         if (failed.get()) {
-          return delete(noteId, segment);
+          return delete(segments);
         }
         // This server counts only if it also has the older segments, like the others.
         for (SegmentRef older : segment.older()) {
           transfer.fetchOne(noteId, older);
         }
-      } else {
-        transfer.send(server, noteId, segment);
       }
       return new Answer(server, null);
     } catch (IOException | TException | RuntimeException | Error e) {

@@ -91,6 +91,18 @@ final class SegmentService implements SegmentCalls {
     }
   }
 
+  @Override
+  public void storeSegments(List<SegmentCall> calls) throws TException {
+    try {
+      limited(stores, () -> transfer.store(calls));
+    } finally {
+      calls.stream()
+          .map(SegmentCall::getNoteId)
+          .filter(SegmentStore::isNoteId)
+          .forEach(repair::recheck);
+    }
+  }
+
   private SegmentRef store(SegmentCall call) throws IOException {
     String noteId = call.getNoteId();
     SegmentRef segment = Pointers.target(call.getSegment());

@@ -125,18 +125,13 @@ final class SegmentTransfer {
       try {
         List<ByteBuffer> answer =
             peers.callIdempotent(source, callMillis, client -> client.readSegments(wanted));
-        Map<String, Map<SegmentRef, byte[]>> files = new HashMap<>();
+        List<SegmentCall> sent = new ArrayList<>();
         for (int i = 0; i < answer.size(); i++) {
-          byte[] file = new byte[answer.get(i).remaining()];
-          answer.get(i).get(file);
-          if (file.length > 0) {
-            files
-                .computeIfAbsent(wanted.get(i).getNoteId(), noteId -> new HashMap<>())
-                .put(Pointers.target(wanted.get(i).getSegment()), file);
+          if (answer.get(i).hasRemaining()) {
+            sent.add(wanted.get(i).deepCopy().setContent(answer.get(i)));
           }
         }
-        if (!files.isEmpty()) {
-          disk.store().writeAll(files);
+        if (store(sent) > 0) {
           return true;
         }
       } catch (IOException | TException e) {
@@ -196,6 +191,45 @@ final class SegmentTransfer {
           client.storeSegment(call);
           return null;
         });
+  }
+
+  /**
+   * Returns when the server, which can be this one, has segments that need no older ones on its
+   * disk.
+   */
+  void sendAll(String server, Map<String, NewSegment> segments) throws IOException, TException {
+    List<SegmentCall> calls = new ArrayList<>();
+    segments.forEach(
+        (noteId, segment) ->
+            calls.add(
+                new SegmentCall(noteId, Pointers.to(segment.ref()), self)
+                    .setContent(ByteBuffer.wrap(segment.content()))));
+    if (server.equals(self)) {
+      store(calls);
+    } else {
+      peers.callIdempotent(
+          server,
+          callMillis,
+          client -> {
+            client.storeSegments(calls);
+            return null;
+          });
+    }
+  }
+
+  /** Stores segments that came with their content, and returns their number. */
+  int store(List<SegmentCall> calls) throws IOException {
+    Map<String, Map<SegmentRef, byte[]>> files = new HashMap<>();
+    for (SegmentCall call : calls) {
+      if (!call.isSetContent()) {
+        throw new IllegalArgumentException("the content is missing");
+      }
+      files
+          .computeIfAbsent(call.getNoteId(), noteId -> new HashMap<>())
+          .put(Pointers.target(call.getSegment()), call.getContent());
+    }
+    disk.store().writeAll(files);
+    return calls.size();
   }
 
   /** Stores the segment, and all older ones that it needs, if this server lacks them. */

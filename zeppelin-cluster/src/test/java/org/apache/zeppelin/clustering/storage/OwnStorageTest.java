@@ -7,6 +7,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
@@ -194,6 +197,45 @@ public class OwnStorageTest {
   }
 
   @Test
+  public void oneRequestImportsManyNotesOrNoneOfThem() throws Exception {
+    Map<String, String> paths = new TreeMap<>();
+    for (int i = 0; i < 100; i++) {
+      paths.put("2C" + i, "/old/" + i);
+    }
+    Map<String, byte[]> texts =
+        Maps.transformValues(paths, path -> path.getBytes(StandardCharsets.UTF_8));
+    List<Command> claims =
+        paths.keySet().stream()
+            .map(id -> Commands.put(Keys.note(id), "s0"))
+            .collect(Collectors.toList());
+    long former = Blocking.await(nodes.get(0).metadata.commit(claims)).getIndex();
+    Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.put(Keys.note("2C77"), "s1"))));
+    assertThrows(IOException.class, () -> storages.get(0).importNotes(former, paths, texts));
+    assertEquals(0, nodes.get(0).metadata.latest().notes().size());
+
+    long claim = Blocking.await(nodes.get(0).metadata.commit(claims)).getIndex();
+    storages.get(0).importNotes(claim, paths, texts);
+    for (String noteId : paths.keySet()) {
+      // Before any repair: a majority has the segment when the import returns.
+      long copies =
+          Stream.of(0, 1, 2)
+              .map(
+                  i ->
+                      directory(i)
+                          .resolve(noteId)
+                          .toFile()
+                          .list((dir, name) -> name.startsWith(claim + "-")))
+              .filter(names -> names != null && names.length == 1)
+              .count();
+      assertTrue(noteId + " has copies: " + copies, copies >= 2);
+    }
+    Map<String, Long> versions = nodes.get(2).metadata.latest().versions(Keys.CONTENT_PREFIX);
+    assertEquals(1, Set.copyOf(versions.values()).size());
+    assertEquals(paths, storages.get(2).list());
+    assertEquals("/old/77", new String(storages.get(2).read("2C77"), StandardCharsets.UTF_8));
+  }
+
+  @Test
   public void aFormerOwnerCannotSave() throws Exception {
     long former = claim(0);
     save(0, former, "first");
@@ -336,6 +378,12 @@ public class OwnStorageTest {
     assertTrue(message[0], message[0].contains(nodes.get(1).id));
     assertTrue(message[0], message[0].contains(nodes.get(2).id));
     assertEquals("first", read(0));
+    Map<String, String> paths = Map.of("2C1", "/a", "2C2", "/b");
+    Map<String, byte[]> texts = Map.of("2C1", new byte[1], "2C2", new byte[1]);
+    String many =
+        assertThrows(IOException.class, () -> storages.get(0).importNotes(claim, paths, texts))
+            .getMessage();
+    assertEquals(many, 3, many.split("is full").length);
   }
 
   @Category(Slow.class)

@@ -122,6 +122,14 @@ public class ClusterService {
     public void storeSegment(SegmentCall call) throws org.apache.zeppelin.clustering.rpc.wire.RefusedException, org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
+     * As storeSegment, for segments that need no older ones. Each call has its content. Earlier
+     * releases lack this call.
+     * 
+     * @param calls
+     */
+    public void storeSegments(java.util.List<SegmentCall> calls) throws org.apache.zeppelin.clustering.rpc.wire.RefusedException, org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+
+    /**
      * The part of a segment that begins at the offset: 4 MiB, or less at the end of the file. Empty if
      * the called server does not have the segment.
      * 
@@ -203,6 +211,8 @@ public class ClusterService {
     public void search(java.lang.String query, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException;
 
     public void storeSegment(SegmentCall call, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
+
+    public void storeSegments(java.util.List<SegmentCall> calls, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
 
     public void readSegment(java.lang.String noteId, org.apache.zeppelin.clustering.metadata.wire.SegmentPointer segment, long offset, org.apache.thrift.async.AsyncMethodCallback<java.nio.ByteBuffer> resultHandler) throws org.apache.thrift.TException;
 
@@ -658,6 +668,33 @@ public class ClusterService {
     {
       storeSegment_result result = new storeSegment_result();
       receiveBase(result, "storeSegment");
+      if (result.refused != null) {
+        throw result.refused;
+      }
+      if (result.unavailable != null) {
+        throw result.unavailable;
+      }
+      return;
+    }
+
+    @Override
+    public void storeSegments(java.util.List<SegmentCall> calls) throws org.apache.zeppelin.clustering.rpc.wire.RefusedException, org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      send_storeSegments(calls);
+      recv_storeSegments();
+    }
+
+    public void send_storeSegments(java.util.List<SegmentCall> calls) throws org.apache.thrift.TException
+    {
+      storeSegments_args args = new storeSegments_args();
+      args.setCalls(calls);
+      sendBase("storeSegments", args);
+    }
+
+    public void recv_storeSegments() throws org.apache.zeppelin.clustering.rpc.wire.RefusedException, org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    {
+      storeSegments_result result = new storeSegments_result();
+      receiveBase(result, "storeSegments");
       if (result.refused != null) {
         throw result.refused;
       }
@@ -1411,6 +1448,42 @@ public class ClusterService {
     }
 
     @Override
+    public void storeSegments(java.util.List<SegmentCall> calls, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+      checkReady();
+      storeSegments_call method_call = new storeSegments_call(calls, resultHandler, this, ___protocolFactory, ___transport);
+      this.___currentMethod = method_call;
+      ___manager.call(method_call);
+    }
+
+    public static class storeSegments_call extends org.apache.thrift.async.TAsyncMethodCall<Void> {
+      private java.util.List<SegmentCall> calls;
+      public storeSegments_call(java.util.List<SegmentCall> calls, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+        super(client, protocolFactory, transport, resultHandler, false);
+        this.calls = calls;
+      }
+
+      @Override
+      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
+        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("storeSegments", org.apache.thrift.protocol.TMessageType.CALL, 0));
+        storeSegments_args args = new storeSegments_args();
+        args.setCalls(calls);
+        args.write(prot);
+        prot.writeMessageEnd();
+      }
+
+      @Override
+      public Void getResult() throws org.apache.zeppelin.clustering.rpc.wire.RefusedException, org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
+        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
+          throw new java.lang.IllegalStateException("Method call not finished!");
+        }
+        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
+        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
+        (new Client(prot)).recv_storeSegments();
+        return null;
+      }
+    }
+
+    @Override
     public void readSegment(java.lang.String noteId, org.apache.zeppelin.clustering.metadata.wire.SegmentPointer segment, long offset, org.apache.thrift.async.AsyncMethodCallback<java.nio.ByteBuffer> resultHandler) throws org.apache.thrift.TException {
       checkReady();
       readSegment_call method_call = new readSegment_call(noteId, segment, offset, resultHandler, this, ___protocolFactory, ___transport);
@@ -1623,6 +1696,7 @@ public class ClusterService {
       processMap.put("jobsChanged", new jobsChanged());
       processMap.put("search", new search());
       processMap.put("storeSegment", new storeSegment());
+      processMap.put("storeSegments", new storeSegments());
       processMap.put("readSegment", new readSegment());
       processMap.put("readSegments", new readSegments());
       processMap.put("segmentsComplete", new segmentsComplete());
@@ -2236,6 +2310,45 @@ public class ClusterService {
       }
     }
 
+    public static class storeSegments<I extends Iface> extends org.apache.thrift.ProcessFunction<I, storeSegments_args, storeSegments_result> {
+      public storeSegments() {
+        super("storeSegments");
+      }
+
+      @Override
+      public storeSegments_args getEmptyArgsInstance() {
+        return new storeSegments_args();
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      protected boolean rethrowUnhandledExceptions() {
+        return false;
+      }
+
+      @Override
+      public storeSegments_result getEmptyResultInstance() {
+        return new storeSegments_result();
+      }
+
+      @Override
+      public storeSegments_result getResult(I iface, storeSegments_args args) throws org.apache.thrift.TException {
+        storeSegments_result result = getEmptyResultInstance();
+        try {
+          iface.storeSegments(args.calls);
+        } catch (org.apache.zeppelin.clustering.rpc.wire.RefusedException refused) {
+          result.refused = refused;
+        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+          result.unavailable = unavailable;
+        }
+        return result;
+      }
+    }
+
     public static class readSegment<I extends Iface> extends org.apache.thrift.ProcessFunction<I, readSegment_args, readSegment_result> {
       public readSegment() {
         super("readSegment");
@@ -2458,6 +2571,7 @@ public class ClusterService {
       processMap.put("jobsChanged", new jobsChanged());
       processMap.put("search", new search());
       processMap.put("storeSegment", new storeSegment());
+      processMap.put("storeSegments", new storeSegments());
       processMap.put("readSegment", new readSegment());
       processMap.put("readSegments", new readSegments());
       processMap.put("segmentsComplete", new segmentsComplete());
@@ -3696,6 +3810,85 @@ public class ClusterService {
       @Override
       public void start(I iface, storeSegment_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
         iface.storeSegment(args.call,resultHandler);
+      }
+    }
+
+    public static class storeSegments<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, storeSegments_args, Void, storeSegments_result> {
+      public storeSegments() {
+        super("storeSegments");
+      }
+
+      @Override
+      public storeSegments_result getEmptyResultInstance() {
+        return new storeSegments_result();
+      }
+
+      @Override
+      public storeSegments_args getEmptyArgsInstance() {
+        return new storeSegments_args();
+      }
+
+      @Override
+      public org.apache.thrift.async.AsyncMethodCallback<Void> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
+        final org.apache.thrift.AsyncProcessFunction fcall = this;
+        return new org.apache.thrift.async.AsyncMethodCallback<Void>() { 
+          @Override
+          public void onComplete(Void o) {
+            storeSegments_result result = new storeSegments_result();
+            try {
+              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
+            } catch (org.apache.thrift.transport.TTransportException e) {
+              _LOGGER.error("TTransportException writing to internal frame buffer", e);
+              fb.close();
+            } catch (java.lang.Exception e) {
+              _LOGGER.error("Exception writing to internal frame buffer", e);
+              onError(e);
+            }
+          }
+          @Override
+          public void onError(java.lang.Exception e) {
+            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
+            org.apache.thrift.TSerializable msg;
+            storeSegments_result result = new storeSegments_result();
+            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.RefusedException) {
+              result.refused = (org.apache.zeppelin.clustering.rpc.wire.RefusedException) e;
+              result.setRefusedIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
+              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
+              result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
+              _LOGGER.error("TTransportException inside handler", e);
+              fb.close();
+              return;
+            } else if (e instanceof org.apache.thrift.TApplicationException) {
+              _LOGGER.error("TApplicationException inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = (org.apache.thrift.TApplicationException)e;
+            } else {
+              _LOGGER.error("Exception inside handler", e);
+              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
+              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
+            }
+            try {
+              fcall.sendResponse(fb,msg,msgType,seqid);
+            } catch (java.lang.Exception ex) {
+              _LOGGER.error("Exception writing to internal frame buffer", ex);
+              fb.close();
+            }
+          }
+        };
+      }
+
+      @Override
+      public boolean isOneway() {
+        return false;
+      }
+
+      @Override
+      public void start(I iface, storeSegments_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
+        iface.storeSegments(args.calls,resultHandler);
       }
     }
 
@@ -18496,6 +18689,947 @@ public class ClusterService {
   }
 
   @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class storeSegments_args implements org.apache.thrift.TBase<storeSegments_args, storeSegments_args._Fields>, java.io.Serializable, Cloneable, Comparable<storeSegments_args>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("storeSegments_args");
+
+    private static final org.apache.thrift.protocol.TField CALLS_FIELD_DESC = new org.apache.thrift.protocol.TField("calls", org.apache.thrift.protocol.TType.LIST, (short)1);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new storeSegments_argsStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new storeSegments_argsTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable java.util.List<SegmentCall> calls; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      CALLS((short)1, "calls");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // CALLS
+            return CALLS;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.CALLS, new org.apache.thrift.meta_data.FieldMetaData("calls", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+              new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, SegmentCall.class))));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(storeSegments_args.class, metaDataMap);
+    }
+
+    public storeSegments_args() {
+    }
+
+    public storeSegments_args(
+      java.util.List<SegmentCall> calls)
+    {
+      this();
+      this.calls = calls;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public storeSegments_args(storeSegments_args other) {
+      if (other.isSetCalls()) {
+        java.util.List<SegmentCall> __this__calls = new java.util.ArrayList<SegmentCall>(other.calls.size());
+        for (SegmentCall other_element : other.calls) {
+          __this__calls.add(new SegmentCall(other_element));
+        }
+        this.calls = __this__calls;
+      }
+    }
+
+    @Override
+    public storeSegments_args deepCopy() {
+      return new storeSegments_args(this);
+    }
+
+    @Override
+    public void clear() {
+      this.calls = null;
+    }
+
+    public int getCallsSize() {
+      return (this.calls == null) ? 0 : this.calls.size();
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public java.util.Iterator<SegmentCall> getCallsIterator() {
+      return (this.calls == null) ? null : this.calls.iterator();
+    }
+
+    public void addToCalls(SegmentCall elem) {
+      if (this.calls == null) {
+        this.calls = new java.util.ArrayList<SegmentCall>();
+      }
+      this.calls.add(elem);
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public java.util.List<SegmentCall> getCalls() {
+      return this.calls;
+    }
+
+    public storeSegments_args setCalls(@org.apache.thrift.annotation.Nullable java.util.List<SegmentCall> calls) {
+      this.calls = calls;
+      return this;
+    }
+
+    public void unsetCalls() {
+      this.calls = null;
+    }
+
+    /** Returns true if field calls is set (has been assigned a value) and false otherwise */
+    public boolean isSetCalls() {
+      return this.calls != null;
+    }
+
+    public void setCallsIsSet(boolean value) {
+      if (!value) {
+        this.calls = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case CALLS:
+        if (value == null) {
+          unsetCalls();
+        } else {
+          setCalls((java.util.List<SegmentCall>)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case CALLS:
+        return getCalls();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case CALLS:
+        return isSetCalls();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof storeSegments_args)
+        return this.equals((storeSegments_args)that);
+      return false;
+    }
+
+    public boolean equals(storeSegments_args that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_calls = true && this.isSetCalls();
+      boolean that_present_calls = true && that.isSetCalls();
+      if (this_present_calls || that_present_calls) {
+        if (!(this_present_calls && that_present_calls))
+          return false;
+        if (!this.calls.equals(that.calls))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetCalls()) ? 131071 : 524287);
+      if (isSetCalls())
+        hashCode = hashCode * 8191 + calls.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(storeSegments_args other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetCalls(), other.isSetCalls());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetCalls()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.calls, other.calls);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    @Override
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+    }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("storeSegments_args(");
+      boolean first = true;
+
+      sb.append("calls:");
+      if (this.calls == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.calls);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class storeSegments_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public storeSegments_argsStandardScheme getScheme() {
+        return new storeSegments_argsStandardScheme();
+      }
+    }
+
+    private static class storeSegments_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<storeSegments_args> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, storeSegments_args struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // CALLS
+                if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+                  {
+                    org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
+                    struct.calls = new java.util.ArrayList<SegmentCall>(_list60.size);
+                    @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
+                    for (int _i62 = 0; _i62 < _list60.size; ++_i62)
+                    {
+                      _elem61 = new SegmentCall();
+                      _elem61.read(iprot);
+                      struct.calls.add(_elem61);
+                    }
+                    iprot.readListEnd();
+                  }
+                  struct.setCallsIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, storeSegments_args struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.calls != null) {
+          oprot.writeFieldBegin(CALLS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.calls.size()));
+            for (SegmentCall _iter63 : struct.calls)
+            {
+              _iter63.write(oprot);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class storeSegments_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public storeSegments_argsTupleScheme getScheme() {
+        return new storeSegments_argsTupleScheme();
+      }
+    }
+
+    private static class storeSegments_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<storeSegments_args> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, storeSegments_args struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetCalls()) {
+          optionals.set(0);
+        }
+        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetCalls()) {
+          {
+            oprot.writeI32(struct.calls.size());
+            for (SegmentCall _iter64 : struct.calls)
+            {
+              _iter64.write(oprot);
+            }
+          }
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, storeSegments_args struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(1);
+          if (incoming.get(0)) {
+            {
+              org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+              struct.calls = new java.util.ArrayList<SegmentCall>(_list65.size);
+              @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
+              for (int _i67 = 0; _i67 < _list65.size; ++_i67)
+              {
+                _elem66 = new SegmentCall();
+                _elem66.read(iprot);
+                struct.calls.add(_elem66);
+              }
+            }
+            struct.setCallsIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
+  public static class storeSegments_result implements org.apache.thrift.TBase<storeSegments_result, storeSegments_result._Fields>, java.io.Serializable, Cloneable, Comparable<storeSegments_result>   {
+    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("storeSegments_result");
+
+    private static final org.apache.thrift.protocol.TField REFUSED_FIELD_DESC = new org.apache.thrift.protocol.TField("refused", org.apache.thrift.protocol.TType.STRUCT, (short)1);
+    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)2);
+
+    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new storeSegments_resultStandardSchemeFactory();
+    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new storeSegments_resultTupleSchemeFactory();
+
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.RefusedException refused; // required
+    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
+
+    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
+    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
+      REFUSED((short)1, "refused"),
+      UNAVAILABLE((short)2, "unavailable");
+
+      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
+
+      static {
+        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
+          byName.put(field.getFieldName(), field);
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByThriftId(int fieldId) {
+        switch(fieldId) {
+          case 1: // REFUSED
+            return REFUSED;
+          case 2: // UNAVAILABLE
+            return UNAVAILABLE;
+          default:
+            return null;
+        }
+      }
+
+      /**
+       * Find the _Fields constant that matches fieldId, throwing an exception
+       * if it is not found.
+       */
+      public static _Fields findByThriftIdOrThrow(int fieldId) {
+        _Fields fields = findByThriftId(fieldId);
+        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
+        return fields;
+      }
+
+      /**
+       * Find the _Fields constant that matches name, or null if its not found.
+       */
+      @org.apache.thrift.annotation.Nullable
+      public static _Fields findByName(java.lang.String name) {
+        return byName.get(name);
+      }
+
+      private final short _thriftId;
+      private final java.lang.String _fieldName;
+
+      _Fields(short thriftId, java.lang.String fieldName) {
+        _thriftId = thriftId;
+        _fieldName = fieldName;
+      }
+
+      @Override
+      public short getThriftFieldId() {
+        return _thriftId;
+      }
+
+      @Override
+      public java.lang.String getFieldName() {
+        return _fieldName;
+      }
+    }
+
+    // isset id assignments
+    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
+    static {
+      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+      tmpMap.put(_Fields.REFUSED, new org.apache.thrift.meta_data.FieldMetaData("refused", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.RefusedException.class)));
+      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
+      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
+      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(storeSegments_result.class, metaDataMap);
+    }
+
+    public storeSegments_result() {
+    }
+
+    public storeSegments_result(
+      org.apache.zeppelin.clustering.rpc.wire.RefusedException refused,
+      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
+    {
+      this();
+      this.refused = refused;
+      this.unavailable = unavailable;
+    }
+
+    /**
+     * Performs a deep copy on <i>other</i>.
+     */
+    public storeSegments_result(storeSegments_result other) {
+      if (other.isSetRefused()) {
+        this.refused = new org.apache.zeppelin.clustering.rpc.wire.RefusedException(other.refused);
+      }
+      if (other.isSetUnavailable()) {
+        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
+      }
+    }
+
+    @Override
+    public storeSegments_result deepCopy() {
+      return new storeSegments_result(this);
+    }
+
+    @Override
+    public void clear() {
+      this.refused = null;
+      this.unavailable = null;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.RefusedException getRefused() {
+      return this.refused;
+    }
+
+    public storeSegments_result setRefused(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.RefusedException refused) {
+      this.refused = refused;
+      return this;
+    }
+
+    public void unsetRefused() {
+      this.refused = null;
+    }
+
+    /** Returns true if field refused is set (has been assigned a value) and false otherwise */
+    public boolean isSetRefused() {
+      return this.refused != null;
+    }
+
+    public void setRefusedIsSet(boolean value) {
+      if (!value) {
+        this.refused = null;
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
+      return this.unavailable;
+    }
+
+    public storeSegments_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
+      this.unavailable = unavailable;
+      return this;
+    }
+
+    public void unsetUnavailable() {
+      this.unavailable = null;
+    }
+
+    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
+    public boolean isSetUnavailable() {
+      return this.unavailable != null;
+    }
+
+    public void setUnavailableIsSet(boolean value) {
+      if (!value) {
+        this.unavailable = null;
+      }
+    }
+
+    @Override
+    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
+      switch (field) {
+      case REFUSED:
+        if (value == null) {
+          unsetRefused();
+        } else {
+          setRefused((org.apache.zeppelin.clustering.rpc.wire.RefusedException)value);
+        }
+        break;
+
+      case UNAVAILABLE:
+        if (value == null) {
+          unsetUnavailable();
+        } else {
+          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
+        }
+        break;
+
+      }
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public java.lang.Object getFieldValue(_Fields field) {
+      switch (field) {
+      case REFUSED:
+        return getRefused();
+
+      case UNAVAILABLE:
+        return getUnavailable();
+
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
+    @Override
+    public boolean isSet(_Fields field) {
+      if (field == null) {
+        throw new java.lang.IllegalArgumentException();
+      }
+
+      switch (field) {
+      case REFUSED:
+        return isSetRefused();
+      case UNAVAILABLE:
+        return isSetUnavailable();
+      }
+      throw new java.lang.IllegalStateException();
+    }
+
+    @Override
+    public boolean equals(java.lang.Object that) {
+      if (that instanceof storeSegments_result)
+        return this.equals((storeSegments_result)that);
+      return false;
+    }
+
+    public boolean equals(storeSegments_result that) {
+      if (that == null)
+        return false;
+      if (this == that)
+        return true;
+
+      boolean this_present_refused = true && this.isSetRefused();
+      boolean that_present_refused = true && that.isSetRefused();
+      if (this_present_refused || that_present_refused) {
+        if (!(this_present_refused && that_present_refused))
+          return false;
+        if (!this.refused.equals(that.refused))
+          return false;
+      }
+
+      boolean this_present_unavailable = true && this.isSetUnavailable();
+      boolean that_present_unavailable = true && that.isSetUnavailable();
+      if (this_present_unavailable || that_present_unavailable) {
+        if (!(this_present_unavailable && that_present_unavailable))
+          return false;
+        if (!this.unavailable.equals(that.unavailable))
+          return false;
+      }
+
+      return true;
+    }
+
+    @Override
+    public int hashCode() {
+      int hashCode = 1;
+
+      hashCode = hashCode * 8191 + ((isSetRefused()) ? 131071 : 524287);
+      if (isSetRefused())
+        hashCode = hashCode * 8191 + refused.hashCode();
+
+      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
+      if (isSetUnavailable())
+        hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      return hashCode;
+    }
+
+    @Override
+    public int compareTo(storeSegments_result other) {
+      if (!getClass().equals(other.getClass())) {
+        return getClass().getName().compareTo(other.getClass().getName());
+      }
+
+      int lastComparison = 0;
+
+      lastComparison = java.lang.Boolean.compare(isSetRefused(), other.isSetRefused());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetRefused()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.refused, other.refused);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetUnavailable()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      return 0;
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    @Override
+    public _Fields fieldForId(int fieldId) {
+      return _Fields.findByThriftId(fieldId);
+    }
+
+    @Override
+    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
+      scheme(iprot).read(iprot, this);
+    }
+
+    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
+      scheme(oprot).write(oprot, this);
+      }
+
+    @Override
+    public java.lang.String toString() {
+      java.lang.StringBuilder sb = new java.lang.StringBuilder("storeSegments_result(");
+      boolean first = true;
+
+      sb.append("refused:");
+      if (this.refused == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.refused);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("unavailable:");
+      if (this.unavailable == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.unavailable);
+      }
+      first = false;
+      sb.append(")");
+      return sb.toString();
+    }
+
+    public void validate() throws org.apache.thrift.TException {
+      // check for required fields
+      // check for sub-struct validity
+    }
+
+    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
+      try {
+        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
+      try {
+        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
+      } catch (org.apache.thrift.TException te) {
+        throw new java.io.IOException(te);
+      }
+    }
+
+    private static class storeSegments_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public storeSegments_resultStandardScheme getScheme() {
+        return new storeSegments_resultStandardScheme();
+      }
+    }
+
+    private static class storeSegments_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<storeSegments_result> {
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol iprot, storeSegments_result struct) throws org.apache.thrift.TException {
+        iprot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TField schemeField;
+          iprot.readStructBegin();
+          while (true)
+          {
+            schemeField = iprot.readFieldBegin();
+            if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
+              break;
+            }
+            switch (schemeField.id) {
+              case 1: // REFUSED
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.refused = new org.apache.zeppelin.clustering.rpc.wire.RefusedException();
+                  struct.refused.read(iprot);
+                  struct.setRefusedIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              case 2: // UNAVAILABLE
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+                  struct.unavailable.read(iprot);
+                  struct.setUnavailableIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
+              default:
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            iprot.readFieldEnd();
+          }
+          iprot.readStructEnd();
+
+          // check for required fields of primitive type, which can't be checked in the validate method
+          struct.validate();
+        } finally {
+          iprot.decrementRecursionDepth();
+        }
+      }
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol oprot, storeSegments_result struct) throws org.apache.thrift.TException {
+        struct.validate();
+
+        oprot.writeStructBegin(STRUCT_DESC);
+        if (struct.refused != null) {
+          oprot.writeFieldBegin(REFUSED_FIELD_DESC);
+          struct.refused.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        if (struct.unavailable != null) {
+          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
+          struct.unavailable.write(oprot);
+          oprot.writeFieldEnd();
+        }
+        oprot.writeFieldStop();
+        oprot.writeStructEnd();
+      }
+
+    }
+
+    private static class storeSegments_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
+      @Override
+      public storeSegments_resultTupleScheme getScheme() {
+        return new storeSegments_resultTupleScheme();
+      }
+    }
+
+    private static class storeSegments_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<storeSegments_result> {
+
+      @Override
+      public void write(org.apache.thrift.protocol.TProtocol prot, storeSegments_result struct) throws org.apache.thrift.TException {
+        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+        java.util.BitSet optionals = new java.util.BitSet();
+        if (struct.isSetRefused()) {
+          optionals.set(0);
+        }
+        if (struct.isSetUnavailable()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetRefused()) {
+          struct.refused.write(oprot);
+        }
+        if (struct.isSetUnavailable()) {
+          struct.unavailable.write(oprot);
+        }
+      }
+
+      @Override
+      public void read(org.apache.thrift.protocol.TProtocol prot, storeSegments_result struct) throws org.apache.thrift.TException {
+        prot.incrementRecursionDepth();
+        try {
+          org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+          java.util.BitSet incoming = iprot.readBitSet(2);
+          if (incoming.get(0)) {
+            struct.refused = new org.apache.zeppelin.clustering.rpc.wire.RefusedException();
+            struct.refused.read(iprot);
+            struct.setRefusedIsSet(true);
+          }
+          if (incoming.get(1)) {
+            struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
+            struct.unavailable.read(iprot);
+            struct.setUnavailableIsSet(true);
+          }
+        } finally {
+          prot.decrementRecursionDepth();
+        }
+      }
+    }
+
+    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
+      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
+    }
+  }
+
+  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
   public static class readSegment_args implements org.apache.thrift.TBase<readSegment_args, readSegment_args._Fields>, java.io.Serializable, Cloneable, Comparable<readSegment_args>   {
     private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("readSegment_args");
 
@@ -20041,14 +21175,14 @@ public class ClusterService {
               case 1: // SEGMENTS
                 if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                   {
-                    org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
-                    struct.segments = new java.util.ArrayList<SegmentCall>(_list60.size);
-                    @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
-                    for (int _i62 = 0; _i62 < _list60.size; ++_i62)
+                    org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
+                    struct.segments = new java.util.ArrayList<SegmentCall>(_list68.size);
+                    @org.apache.thrift.annotation.Nullable SegmentCall _elem69;
+                    for (int _i70 = 0; _i70 < _list68.size; ++_i70)
                     {
-                      _elem61 = new SegmentCall();
-                      _elem61.read(iprot);
-                      struct.segments.add(_elem61);
+                      _elem69 = new SegmentCall();
+                      _elem69.read(iprot);
+                      struct.segments.add(_elem69);
                     }
                     iprot.readListEnd();
                   }
@@ -20080,9 +21214,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SEGMENTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.segments.size()));
-            for (SegmentCall _iter63 : struct.segments)
+            for (SegmentCall _iter71 : struct.segments)
             {
-              _iter63.write(oprot);
+              _iter71.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -20114,9 +21248,9 @@ public class ClusterService {
         if (struct.isSetSegments()) {
           {
             oprot.writeI32(struct.segments.size());
-            for (SegmentCall _iter64 : struct.segments)
+            for (SegmentCall _iter72 : struct.segments)
             {
-              _iter64.write(oprot);
+              _iter72.write(oprot);
             }
           }
         }
@@ -20130,14 +21264,14 @@ public class ClusterService {
           java.util.BitSet incoming = iprot.readBitSet(1);
           if (incoming.get(0)) {
             {
-              org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-              struct.segments = new java.util.ArrayList<SegmentCall>(_list65.size);
-              @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
-              for (int _i67 = 0; _i67 < _list65.size; ++_i67)
+              org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+              struct.segments = new java.util.ArrayList<SegmentCall>(_list73.size);
+              @org.apache.thrift.annotation.Nullable SegmentCall _elem74;
+              for (int _i75 = 0; _i75 < _list73.size; ++_i75)
               {
-                _elem66 = new SegmentCall();
-                _elem66.read(iprot);
-                struct.segments.add(_elem66);
+                _elem74 = new SegmentCall();
+                _elem74.read(iprot);
+                struct.segments.add(_elem74);
               }
             }
             struct.setSegmentsIsSet(true);
@@ -20645,13 +21779,13 @@ public class ClusterService {
               case 0: // SUCCESS
                 if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                   {
-                    org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
-                    struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list68.size);
-                    @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem69;
-                    for (int _i70 = 0; _i70 < _list68.size; ++_i70)
+                    org.apache.thrift.protocol.TList _list76 = iprot.readListBegin();
+                    struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list76.size);
+                    @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem77;
+                    for (int _i78 = 0; _i78 < _list76.size; ++_i78)
                     {
-                      _elem69 = iprot.readBinary();
-                      struct.success.add(_elem69);
+                      _elem77 = iprot.readBinary();
+                      struct.success.add(_elem77);
                     }
                     iprot.readListEnd();
                   }
@@ -20701,9 +21835,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.success.size()));
-            for (java.nio.ByteBuffer _iter71 : struct.success)
+            for (java.nio.ByteBuffer _iter79 : struct.success)
             {
-              oprot.writeBinary(_iter71);
+              oprot.writeBinary(_iter79);
             }
             oprot.writeListEnd();
           }
@@ -20751,9 +21885,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (java.nio.ByteBuffer _iter72 : struct.success)
+            for (java.nio.ByteBuffer _iter80 : struct.success)
             {
-              oprot.writeBinary(_iter72);
+              oprot.writeBinary(_iter80);
             }
           }
         }
@@ -20773,13 +21907,13 @@ public class ClusterService {
           java.util.BitSet incoming = iprot.readBitSet(3);
           if (incoming.get(0)) {
             {
-              org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-              struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list73.size);
-              @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem74;
-              for (int _i75 = 0; _i75 < _list73.size; ++_i75)
+              org.apache.thrift.protocol.TList _list81 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+              struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list81.size);
+              @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem82;
+              for (int _i83 = 0; _i83 < _list81.size; ++_i83)
               {
-                _elem74 = iprot.readBinary();
-                struct.success.add(_elem74);
+                _elem82 = iprot.readBinary();
+                struct.success.add(_elem82);
               }
             }
             struct.setSuccessIsSet(true);

@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
@@ -38,9 +44,14 @@ final class NoteCopier {
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteCopier.class);
 
   /** Notes that are claimed together, and the length of their texts. */
-  private static final int COPIED_TOGETHER = 256;
+  private static final int COPIED_TOGETHER = 1_024;
 
   private static final int BYTES_TOGETHER = 4 << 20;
+
+  /** Notes without revisions that are saved with one request, and the length of the longest. */
+  private static final int SAVED_TOGETHER = 256;
+
+  private static final int SMALL_BYTES = 1 << 20;
 
   /** Notes that are saved at the same time. Their requests share log entries. */
   private static final int THREADS = 64;
@@ -125,17 +136,44 @@ final class NoteCopier {
       }
     }
     conflicts.record(read);
-    claimer.whileUnused(
-        read.keySet(),
-        claimed ->
-            claimed.stream()
-                .map(
-                    id ->
-                        CompletableFuture.runAsync(
-                            () -> copy(read.get(id).note), claimer.helping(threads)))
-                .collect(Collectors.toList())
-                .forEach(CompletableFuture::join));
+    claimer.whileUnused(read.keySet(), claimed -> copy(claimed, read));
     return taken;
+  }
+
+  private void copy(List<String> claimed, Map<String, FormerNotes.Content> read)
+      throws IOException {
+    List<Note> small = new ArrayList<>();
+    Queue<Note> single = new ConcurrentLinkedQueue<>();
+    for (String noteId : claimed) {
+      // This server may have been removed from the cluster, and a user may have removed the note
+      // since. It has applied both, because they were committed before its claim on the note.
+      if (isNew(noteId)) {
+        FormerNotes.Content content = read.get(noteId);
+        changedPath(noteId).ifPresent(path -> content.note.setPath(path.get(0)));
+        (content.bytes <= SMALL_BYTES && former.versions(noteId).isEmpty() ? small : single)
+            .add(content.note);
+      }
+    }
+    forAll(
+        Lists.partition(small, SAVED_TOGETHER),
+        notes -> {
+          try {
+            storage.importNotes(notes);
+          } catch (IOException | RuntimeException e) {
+            // One note can be the cause, or a disk that is too slow for so many files in one call.
+            LOGGER.debug("Notes not imported together, trying each", e);
+            single.addAll(notes);
+          }
+        });
+    forAll(single, this::copy);
+  }
+
+  private <T> void forAll(Collection<T> all, Consumer<T> action) {
+    all.stream()
+        .map(
+            each -> CompletableFuture.runAsync(() -> action.accept(each), claimer.helping(threads)))
+        .collect(Collectors.toList())
+        .forEach(CompletableFuture::join);
   }
 
   private void notRead(String noteId, Exception failure) throws IOException {
@@ -159,13 +197,8 @@ final class NoteCopier {
 
   private void copy(Note note) {
     try {
-      // This server may have been removed from the cluster, and a user may have removed the note
-      // since. It has applied both, because they were committed before its claim on the note.
-      if (isNew(note.getId())) {
-        copyRevisions(note.getId());
-        changedPath(note.getId()).ifPresent(path -> note.setPath(path.get(0)));
-        storage.importNote(note);
-      }
+      copyRevisions(note.getId());
+      storage.importNote(note);
     } catch (IOException | RuntimeException e) {
       report(note.getId(), note.getPath(), e);
     }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -235,6 +236,19 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
             note.getId(),
             (session, claim) ->
                 storage.importNote(note.getId(), claim, note.getPath(), text(note)));
+  }
+
+  /** As {@link #importNote}, for small notes without revisions that were claimed together. */
+  void importNotes(List<Note> notes) throws IOException {
+    Map<String, String> paths = new LinkedHashMap<>();
+    Map<String, byte[]> texts = new HashMap<>();
+    for (Note note : notes) {
+      paths.put(note.getId(), note.getPath());
+      texts.put(note.getId(), text(note));
+    }
+    writer
+        .get()
+        .write(notes.get(0).getId(), (session, claim) -> storage.importNotes(claim, paths, texts));
   }
 
   private static byte[] text(Note note) throws IOException {

@@ -106,6 +106,7 @@ public class NoteImportTest {
     when(former.list(any())).thenReturn(notes);
     when(former.get(anyString(), anyString(), any())).thenAnswer(call -> read(call.getArgument(0)));
     doAnswer(call -> save(call.getArgument(0))).when(storage).importNote(any());
+    doAnswer(call -> saveAll(call.getArgument(0))).when(storage).importNotes(any());
     String session = server + state.index();
     commit(List.of(Commands.open(session, server)));
     Servers servers = mock(Servers.class);
@@ -230,6 +231,11 @@ public class NoteImportTest {
     return unused;
   }
 
+  private Object saveAll(List<Note> all) {
+    all.forEach(this::save);
+    return null;
+  }
+
   private Object save(Note note) {
     steps.add(note.getId());
     commit(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
@@ -241,6 +247,14 @@ public class NoteImportTest {
   public void thePermissionsOfAllNotesAreCommittedBeforeTheFirstNote() {
     imports.attempt();
     assertEquals(List.of("permissions [n1, n2]", "n1", "n2"), steps);
+  }
+
+  @Test
+  public void notesThatCannotBeSavedTogetherAreSavedOneByOne() throws IOException {
+    doThrow(new IOException("no answer")).when(storage).importNotes(any());
+    assertTrue(imports.attempt());
+    verify(storage, times(2)).importNote(any());
+    assertEquals(2, state.notes().size());
   }
 
   /** The import needs the commands of the tree. */
@@ -543,22 +557,22 @@ public class NoteImportTest {
   /** Each of thousands of notes would fail, with an entry in the log. */
   @Test
   public void aServerWithoutASessionStopsItsImport() {
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 1_100; i++) {
       notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
     }
     meanwhile = () -> lost = true;
     assertFalse(imports.attempt());
-    assertTrue("notes: " + paths().size(), paths().size() < 300);
+    assertTrue("notes: " + paths().size(), paths().size() < 1_100);
     meanwhile = () -> {};
     lost = false;
     assertTrue(imports.attempt());
-    assertEquals(302, paths().size());
+    assertEquals(1_102, paths().size());
   }
 
   /** With many notes, each new attempt needs minutes before it copies the first one. */
   @Test
   public void theImportContinuesWhenSomeNotesCouldNotBeClaimed() throws IOException {
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 1_100; i++) {
       notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
     }
     when(claimer.whileUnused(anyCollection(), any()))
@@ -567,7 +581,7 @@ public class NoteImportTest {
     assertFalse(imports.attempt());
     assertTrue("notes: " + paths().size(), paths().size() > 40);
     assertTrue(imports.attempt());
-    assertEquals(302, paths().size());
+    assertEquals(1_102, paths().size());
   }
 
   /** The memory must suffice for all notes that are copied at the same time. */
