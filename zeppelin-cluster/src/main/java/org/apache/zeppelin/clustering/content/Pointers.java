@@ -2,7 +2,12 @@
 package org.apache.zeppelin.clustering.content;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.Sha256;
@@ -28,5 +33,12 @@ public final class Pointers {
         new SegmentId(pointer.getClaim(), pointer.getNumber()),
         pointer.getLength(),
         Sha256.of(pointer.getDigest()));
+  }
+
+  /** Decodes the list of a note's revisions, each of which is a former pointer to the note. */
+  public static List<StoredRevision> revisions(byte[] list) {
+    return list.length == 0
+        ? new ArrayList<>()
+        : Codec.decode(list, new StoredRevisions()).getRevisions();
   }
 }

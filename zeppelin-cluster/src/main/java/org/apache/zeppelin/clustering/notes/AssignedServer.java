@@ -10,11 +10,11 @@ import org.apache.zeppelin.clustering.servers.RendezvousHash;
  * Chooses one server for work that belongs to no server. Servers with the same list of members
  * choose the same one, but correctness does not depend on that.
  */
-final class AssignedServer {
+public final class AssignedServer {
 
   private AssignedServer() {}
 
-  static Optional<String> of(String what, Collection<String> servers) {
+  public static Optional<String> of(String what, Collection<String> servers) {
     return servers.stream()
         .min(
             Comparator.comparingDouble((String server) -> RendezvousHash.rank(what, server, 1))

@@ -53,7 +53,7 @@ public final class NoteClaimer {
   /**
    * @param executor runs tasks that can take long after a note was claimed
    */
-  NoteClaimer(
+  public NoteClaimer(
       Metadata metadata,
       Servers servers,
       LocalNotes notes,

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.threads.StripedLocks;
 
 /** The claims of this server on notes. Any thread may call. */
-final class NoteClaims {
+public final class NoteClaims {
 
   private final Supplier<Optional<String>> ownSession;
   private final Map<String, Claim> owned = new ConcurrentHashMap<>();
@@ -25,7 +25,7 @@ final class NoteClaims {
   /**
    * @param ownSession this server's session, if it has one
    */
-  NoteClaims(Supplier<Optional<String>> ownSession) {
+  public NoteClaims(Supplier<Optional<String>> ownSession) {
     this.ownSession = ownSession;
   }
 

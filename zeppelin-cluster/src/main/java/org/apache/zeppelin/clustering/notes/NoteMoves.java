@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Releases notes of this server while they are in use. Requests in progress complete first, and new
  * requests wait for the next owner.
  */
-final class NoteMoves {
+public final class NoteMoves {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteMoves.class);
 
@@ -30,7 +30,7 @@ final class NoteMoves {
   private final long handlingMillis;
   private final LongSupplier nanoTicker;
 
-  NoteMoves(
+  public NoteMoves(
       NoteOwners owners,
       NoteReleaser releaser,
       NoteUses uses,
@@ -52,14 +52,14 @@ final class NoteMoves {
    *     owner continues the running paragraphs
    * @return the notes that this server still owns
    */
-  List<String> giveAway(boolean all) {
+  public List<String> giveAway(boolean all) {
     return owners.owned().stream()
         .filter(noteId -> !giveAway(noteId, all))
         .collect(Collectors.toList());
   }
 
   /** Releases a note that has been idle for long, unless it is in use again. */
-  void releaseIdle(String noteId) {
+  public void releaseIdle(String noteId) {
     if (!uses.closeUnused(noteId)) {
       return;
     }
@@ -79,7 +79,7 @@ final class NoteMoves {
    *
    * @param mostMillis returns after this time also if the storage hangs
    */
-  void leave(long waitMillis, long mostMillis) {
+  public void leave(long waitMillis, long mostMillis) {
     CompletableFuture<Void> left =
         CompletableFuture.runAsync(
             () -> leave(waitMillis), task -> DaemonThreads.start("cluster-notes-leave", task));

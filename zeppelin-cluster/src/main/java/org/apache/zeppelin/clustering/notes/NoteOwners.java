@@ -44,7 +44,7 @@ public final class NoteOwners implements AutoCloseable {
   /**
    * @param takesNone true while this server claims no notes, so that other servers own them
    */
-  NoteOwners(
+  public NoteOwners(
       Metadata metadata,
       Servers servers,
       LocalNotes notes,
@@ -62,7 +62,7 @@ public final class NoteOwners implements AutoCloseable {
   }
 
   /** Starts to follow the log. */
-  void start() {
+  public void start() {
     watch = metadata.watch(new Follower());
     servers.addListener(
         new SessionListener() {
@@ -77,12 +77,12 @@ public final class NoteOwners implements AutoCloseable {
    * Adds a listener that is called when a note has a new owner or no owner. It gets the id of the
    * note and the log index of the change, in the order of the log. It must return quickly.
    */
-  void addListener(ObjLongConsumer<String> moved) {
+  public void addListener(ObjLongConsumer<String> moved) {
     listeners.add(moved);
   }
 
   /** Id of this server. */
-  String self() {
+  public String self() {
     return servers.id();
   }
 
@@ -131,12 +131,12 @@ public final class NoteOwners implements AutoCloseable {
    * @param certain true to read the latest committed owner, false to use this server's replica
    * @throws IOException if the owner cannot be determined, with a message for the user
    */
-  Owner find(String noteId, boolean certain) throws IOException {
+  public Owner find(String noteId, boolean certain) throws IOException {
     return find(noteId, certain, takesNone.getAsBoolean());
   }
 
   /** Claims the note if it has no owner. For calls from a server that claims no notes itself. */
-  Owner take(String noteId) throws IOException {
+  public Owner take(String noteId) throws IOException {
     if (takesNone.getAsBoolean()) {
       throw new IOException(
           servers.id() + " claims no notes now: it is being drained or is stopping");

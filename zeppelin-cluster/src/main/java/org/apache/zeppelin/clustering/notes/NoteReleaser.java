@@ -31,7 +31,7 @@ public final class NoteReleaser {
   private final NoteWriter writer;
   private final RetryingWriter retryingWriter;
 
-  NoteReleaser(
+  public NoteReleaser(
       Metadata metadata,
       LocalNotes notes,
       NoteClaims claims,
@@ -47,7 +47,7 @@ public final class NoteReleaser {
   /**
    * Saves and releases a note that is not in use on this server. Keeps it if it cannot be saved.
    */
-  void releaseIdle(String noteId) {
+  public void releaseIdle(String noteId) {
     try {
       if (notes.listed(noteId)) {
         notes.save(noteId);
@@ -115,7 +115,7 @@ public final class NoteReleaser {
   }
 
   /** Releases notes that are not in the list of notes any more: a removed note has no owner. */
-  void releaseGone() {
+  public void releaseGone() {
     claims.notes().stream()
         .filter(noteId -> !claims.isTaking(noteId) && !notes.listed(noteId))
         .forEach(this::release);

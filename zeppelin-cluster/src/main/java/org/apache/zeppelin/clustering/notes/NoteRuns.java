@@ -10,7 +10,7 @@ public final class NoteRuns {
   private final NoteOwners owners;
   private final NoteUses uses;
 
-  NoteRuns(NoteOwners owners, NoteUses uses) {
+  public NoteRuns(NoteOwners owners, NoteUses uses) {
     this.owners = owners;
     this.uses = uses;
   }

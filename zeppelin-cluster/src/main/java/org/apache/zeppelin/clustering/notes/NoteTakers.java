@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds another server to own a note, while this server claims none. */
-final class NoteTakers {
+public final class NoteTakers {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteTakers.class);
 
@@ -28,7 +28,7 @@ final class NoteTakers {
   private final Peers peers;
   private final long callMillis;
 
-  NoteTakers(Metadata metadata, String self, Peers peers, long callMillis) {
+  public NoteTakers(Metadata metadata, String self, Peers peers, long callMillis) {
     this.metadata = metadata;
     this.self = self;
     this.peers = peers;

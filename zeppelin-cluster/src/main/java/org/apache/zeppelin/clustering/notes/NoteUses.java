@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.threads.MonitorWait;
  * Counts the requests that use each note on this server, so that a note is released between two
  * requests and never during one. Safe for use by several threads.
  */
-final class NoteUses {
+public final class NoteUses {
 
   private final LongSupplier nanoTicker;
   private final Map<String, Integer> uses = new HashMap<>();
@@ -22,12 +22,12 @@ final class NoteUses {
 
   private final ThreadLocal<List<String>> ofThread = ThreadLocal.withInitial(ArrayList::new);
 
-  NoteUses(LongSupplier nanoTicker) {
+  public NoteUses(LongSupplier nanoTicker) {
     this.nanoTicker = nanoTicker;
   }
 
   /** Begins a use. Returns false, and begins none, while the note is closed. */
-  synchronized boolean enter(String noteId) {
+  public synchronized boolean enter(String noteId) {
     if (closed.containsKey(noteId)) {
       return false;
     }
@@ -35,13 +35,13 @@ final class NoteUses {
     return true;
   }
 
-  synchronized void exit(String noteId) {
+  public synchronized void exit(String noteId) {
     uses.computeIfPresent(noteId, (id, count) -> count == 1 ? null : count - 1);
     notifyAll();
   }
 
   /** Begins a use that lasts until the same thread calls {@link #exitAll}. */
-  boolean enterAsThread(String noteId) {
+  public boolean enterAsThread(String noteId) {
     if (!enter(noteId)) {
       return false;
     }
@@ -54,7 +54,7 @@ final class NoteUses {
    *
    * @return the ids of their notes
    */
-  List<String> exitAll() {
+  public List<String> exitAll() {
     List<String> mine = ofThread.get();
     mine.forEach(this::exit);
     ofThread.remove();
@@ -84,13 +84,13 @@ final class NoteUses {
   }
 
   /** Like {@link #close}, for a caller that has begun a use itself. */
-  synchronized boolean closeForOthers(String noteId, long waitMillis) {
+  public synchronized boolean closeForOthers(String noteId, long waitMillis) {
     closed.merge(noteId, 1, Integer::sum);
     return MonitorWait.until(this, () -> uses.getOrDefault(noteId, 0) <= 1, waitMillis, nanoTicker);
   }
 
   /** Reverts one call that has closed the note. */
-  synchronized void open(String noteId) {
+  public synchronized void open(String noteId) {
     closed.computeIfPresent(noteId, (id, count) -> count == 1 ? null : count - 1);
   }
 }

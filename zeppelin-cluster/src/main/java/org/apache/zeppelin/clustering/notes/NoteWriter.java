@@ -41,7 +41,7 @@ public final class NoteWriter {
    * @param refused called with a session whose files the storage rejects, and the reason
    * @param waitMillis longest wait for a write to complete
    */
-  NoteWriter(
+  public NoteWriter(
       NoteClaims claims,
       StorageFence fence,
       BiConsumer<String, String> refused,

@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.notes;
 import java.util.Optional;
 
 /** The server that handles requests for a note. Immutable. */
-final class Owner {
+public final class Owner {
 
   private static final Owner HERE = new Owner(null);
 
@@ -24,7 +24,7 @@ final class Owner {
   }
 
   /** Id of the other server that owns the note; empty if this server handles the requests. */
-  Optional<String> other() {
+  public Optional<String> other() {
     return Optional.ofNullable(server);
   }
 }

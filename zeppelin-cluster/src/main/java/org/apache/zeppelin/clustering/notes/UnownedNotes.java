@@ -22,7 +22,7 @@ public final class UnownedNotes {
   private final NoteClaims claims;
   private final Queue<String> loaded = new ConcurrentLinkedQueue<>();
 
-  UnownedNotes(Metadata metadata, LocalNotes notes, NoteClaims claims) {
+  public UnownedNotes(Metadata metadata, LocalNotes notes, NoteClaims claims) {
     this.metadata = metadata;
     this.notes = notes;
     this.claims = claims;
@@ -32,7 +32,7 @@ public final class UnownedNotes {
    * True if the note is in own storage and has no owner, as far as this server has applied the log.
    * Its pointer then names its present text. A shared storage needs the claim for its fence.
    */
-  boolean isReadable(String noteId) {
+  public boolean isReadable(String noteId) {
     MetadataView view = metadata.local();
     return view.get(Keys.note(noteId)).isEmpty()
         && view.get(Keys.NOTE_STORE).isPresent()
@@ -44,7 +44,7 @@ public final class UnownedNotes {
    *
    * @return false if the request needs the owner of the note
    */
-  boolean load(String noteId) {
+  public boolean load(String noteId) {
     notes.followed(metadata.local().index());
     boolean read;
     synchronized (claims.monitor(noteId)) {

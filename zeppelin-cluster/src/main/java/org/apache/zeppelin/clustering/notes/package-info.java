@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Open notes.
+ * Owners of open notes.
  *
- * <p>{@link NoteOwners} assigns one owner to each open note. {@link BrowserForwarder} and {@link
- * RestForwarder} forward the requests of users to the owner. {@link RemoteBrowsers} represents the
- * browsers of other servers on the owner. {@link OpenNotes} connects these parts.
+ * <p>{@link NoteOwners} assigns one owner to each open note. {@link NoteWriter} writes the notes
+ * that this server has claimed, and {@link RequestSaves} saves what a request has changed.
  *
- * <p>{@link LocalNotes} is the interface to Zeppelin's notes. The {@code tree} package has the tree
- * of notes, and {@code access} handles permissions.
+ * <p>{@link LocalNotes} is the interface to Zeppelin's notes. The {@code forwarding} package
+ * connects users with the owners, {@code tree} has the tree of notes, and {@code access} handles
+ * permissions.
  */
 package org.apache.zeppelin.clustering.notes;

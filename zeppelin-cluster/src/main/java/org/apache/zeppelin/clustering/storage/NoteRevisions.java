@@ -74,13 +74,7 @@ final class NoteRevisions {
   }
 
   private static List<StoredRevision> decode(StoredText list) {
-    return decode(list.bytes());
-  }
-
-  static List<StoredRevision> decode(byte[] list) {
-    return list.length == 0
-        ? new ArrayList<>()
-        : Codec.decode(list, new StoredRevisions()).getRevisions();
+    return Pointers.revisions(list.bytes());
   }
 
   /** The revisions of a note, the newest last. */

@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 
 /** Settings for notes on the disks of the servers. Immutable. */
 public final class StorageSettings {

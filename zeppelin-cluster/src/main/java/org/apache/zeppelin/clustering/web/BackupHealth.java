@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.web;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.storage.BackupReport;
+import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 

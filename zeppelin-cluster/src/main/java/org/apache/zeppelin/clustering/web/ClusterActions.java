@@ -13,7 +13,7 @@ import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.storage.BackupRestore;
+import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 
 /**
  * Executes {@code POST} and {@code DELETE} requests to {@code /api/cluster/...}. Thread safe;

@@ -26,8 +26,8 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
-import org.apache.zeppelin.clustering.storage.GitMirror;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 
 /**
  * Answers {@code GET /api/cluster/status}. Without a majority, the answer has the last state that

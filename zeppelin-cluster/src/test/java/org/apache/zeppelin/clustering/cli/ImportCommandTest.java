@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
-import org.apache.zeppelin.clustering.storage.ImportMarker;
+import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;

@@ -6,7 +6,7 @@ import static org.junit.Assert.assertEquals;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.storage.BackupReport;
+import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.junit.Test;
 
 /** Tests what the page says about scheduled backups. */

@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.access;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
-import org.apache.zeppelin.clustering.storage.CredentialsFile;
+import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 
 /** Encrypts the credentials in a backup if Zeppelin encrypts its own file. Thread safe. */
 public final class ZeppelinCredentialsFile implements CredentialsFile {

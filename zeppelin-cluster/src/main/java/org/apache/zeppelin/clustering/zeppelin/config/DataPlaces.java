@@ -4,8 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.storage.BackupRestore;
-import org.apache.zeppelin.clustering.storage.FileNames;
+import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 

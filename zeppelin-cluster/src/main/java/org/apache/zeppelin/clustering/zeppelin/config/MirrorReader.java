@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apache.zeppelin.clustering.storage.MirrorSettings;
+import org.apache.zeppelin.clustering.storage.transfer.MirrorSettings;
 
 /** Reads the settings of the Git mirror. */
 final class MirrorReader {

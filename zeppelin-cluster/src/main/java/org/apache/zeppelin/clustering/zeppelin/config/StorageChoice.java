@@ -15,8 +15,8 @@ import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.storage.ImportMarker;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 
 /** Decides whether the servers keep the notes on their own disks or share a storage. */
 public final class StorageChoice {

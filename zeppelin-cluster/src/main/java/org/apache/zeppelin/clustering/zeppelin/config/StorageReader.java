@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.rpc.RpcLimits;
-import org.apache.zeppelin.clustering.storage.BackupSchedule;
 import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 
 /** Reads the settings for the storage of notes. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
-import org.apache.zeppelin.clustering.storage.ImportMarker;
+import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 
 /** Checks of what the cluster takes over from this server. They change no file. */

@@ -27,7 +27,7 @@ import org.apache.zeppelin.clustering.runs.Run.Trigger;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
-import org.apache.zeppelin.clustering.storage.BackupReport;
+import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 
 /**
  * Registers the metrics that docs/monitoring.md describes. Values are read when the metrics are

@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.util.List;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.storage.FileNames;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 
 /** Adapter for Zeppelin 0.12. */
 @TouchesZeppelin("bridge what differs between releases")

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
-import org.apache.zeppelin.clustering.notes.UserRequests;
+import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.socket.ConnectionManager;

@@ -31,7 +31,7 @@ import org.apache.zeppelin.clustering.runs.Run.Trigger;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
-import org.apache.zeppelin.clustering.storage.BackupReport;
+import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.junit.Before;
 import org.junit.Test;
 

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.notes.AssignedServer;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Continues runs in notes whose owner was lost, when no user opens these notes. One server becomes
+ * the owner and recovers the runs. The first check is 1 s after the loss, when a server that needs
+ * the note has already claimed it. The second check is after 15 s, in case the chosen server is
+ * lost too.
+ */
+final class AbandonedRuns implements MetadataListener {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(AbandonedRuns.class);
+  private static final List<Long> LOOK_AFTER_MILLIS = List.of(1_000L, 15_000L);
+
+  private final String self;
+  private final NoteOwners owners;
+  private final LocalNotes notes;
+  private final Supplier<List<String>> others;
+  private final Predicate<String> released;
+  private final Executor executor;
+  private final ScheduledExecutorService timer;
+
+  /**
+   * @param others ids of the other members
+   * @param released whether a server releases its notes only when nothing runs in them, by the id
+   *     of its session; false once the session has ended, and while the server is drained
+   */
+  AbandonedRuns(
+      String self,
+      NoteOwners owners,
+      LocalNotes notes,
+      Supplier<List<String>> others,
+      Predicate<String> released,
+      Executor executor,
+      ScheduledExecutorService timer) {
+    this.self = self;
+    this.owners = owners;
+    this.notes = notes;
+    this.others = others;
+    this.released = released;
+    this.executor = executor;
+    this.timer = timer;
+  }
+
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (!key.startsWith(Keys.NOTE_PREFIX) || before.isEmpty() || after.isPresent()) {
+      return;
+    }
+    String noteId = key.substring(Keys.NOTE_PREFIX.length());
+    String session = before.get().getValue().getNote().getOwnerSession();
+    try {
+      for (long millis : LOOK_AFTER_MILLIS) {
+        timer.schedule(
+            () -> executor.execute(() -> look(noteId, session)), millis, TimeUnit.MILLISECONDS);
+      }
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("Server is stopping, note left to other servers note={}", noteId);
+    }
+  }
+
+  private void look(String noteId, String session) {
+    if (released.test(session) || owners.known(noteId).isPresent() || !isChosen(noteId)) {
+      return;
+    }
+    try {
+      if (notes.listed(noteId) && notes.leftRunning(noteId)) {
+        LOGGER.info("Recovering runs after loss of the owner note={}", noteId);
+        owners.otherOwner(noteId, true);
+      }
+    } catch (IOException | MetadataException e) {
+      LOGGER.warn("Runs not recovered after loss of the owner note={}", noteId, e);
+    }
+  }
+
+  private boolean isChosen(String noteId) {
+    List<String> servers = new ArrayList<>(others.get());
+    servers.add(self);
+    return AssignedServer.of(noteId, servers).filter(self::equals).isPresent();
+  }
+}

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteClaimer;
+import org.apache.zeppelin.clustering.notes.NoteClaims;
+import org.apache.zeppelin.clustering.notes.NoteMoves;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.NoteReleaser;
+import org.apache.zeppelin.clustering.notes.NoteRuns;
+import org.apache.zeppelin.clustering.notes.NoteTakers;
+import org.apache.zeppelin.clustering.notes.NoteUses;
+import org.apache.zeppelin.clustering.notes.NoteWriter;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.UnownedNotes;
+import org.apache.zeppelin.clustering.rpc.NoteCalls;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects users of all servers with the notes that are open in the cluster. Only the owner uses a
+ * note. The other servers forward the requests of their users to the owner, and its messages to
+ * their browsers.
+ *
+ * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call.
+ */
+public final class OpenNotes implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(OpenNotes.class);
+  private static final long LEAVE_MILLIS = 20_000;
+  private static final long IDLE_CHECKS = 10;
+  private static final long LATER_MILLIS = 1_000;
+
+  private final Metadata metadata;
+  private final LocalNotes notes;
+  private final NoteWriter writer;
+  private final NoteReleaser releaser;
+  private final NoteClaimer claimer;
+  private final NoteOwners owners;
+  private final NoteUses uses;
+  private final UnownedNotes unowned;
+  private final NoteMoves moves;
+  private final UserRequests requests;
+  private final Reopener reopener;
+  private final AbandonedRuns abandoned;
+  private final RemoteBrowsers remoteBrowsers;
+  private final RestCalls restCalls;
+  private final NoteRpc rpc;
+  private final PeriodicCleanup cleanup;
+  private final NoteSettings settings;
+  private final ExecutorService executor;
+  private final ScheduledExecutorService timer;
+  private final AtomicBoolean checksGone = new AtomicBoolean();
+  private volatile boolean leaving;
+  private Watch watch;
+  private Watch abandonedWatch;
+
+  /**
+   * @param fence fence for the storage of the notes
+   * @param browserFactory creates remote browsers
+   * @param restHandler executes a REST call in this server's Zeppelin
+   * @param nanoTicker monotonic clock in nanoseconds
+   */
+  public OpenNotes(
+      Metadata metadata,
+      Servers servers,
+      Peers peers,
+      LocalNotes notes,
+      StorageFence fence,
+      RemoteBrowser.Factory browserFactory,
+      Function<RestCall, RestAnswer> restHandler,
+      RetryingWriter retryingWriter,
+      NoteSettings settings,
+      String release,
+      LongSupplier nanoTicker) {
+    this.metadata = metadata;
+    this.notes = notes;
+    this.settings = settings;
+    this.executor = DaemonThreads.cached("cluster-open-notes");
+    this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
+    NoteClaims claims = new NoteClaims(servers::session);
+    this.writer =
+        new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis(), nanoTicker);
+    this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
+    this.claimer =
+        new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
+    this.owners =
+        new NoteOwners(
+            metadata,
+            servers,
+            notes,
+            claims,
+            claimer,
+            new NoteTakers(metadata, servers.id(), peers, settings.callMillis()),
+            () -> leaving || servers.drain().isPresent());
+    this.uses = new NoteUses(nanoTicker);
+    this.unowned = new UnownedNotes(metadata, notes, claims);
+    this.moves =
+        new NoteMoves(owners, releaser, uses, notes, settings.handlingMillis(), nanoTicker);
+    VisitEndNotifier visitEnds =
+        new VisitEndNotifier(servers, peers, executor, settings.callMillis());
+    Views views = new Views(visitEnds::ended);
+    OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
+    this.requests =
+        new UserRequests(
+            notes,
+            uses,
+            new BrowserForwarder(servers, calls, views, release),
+            new RestForwarder(calls, peers, settings, release),
+            unowned,
+            this::requestEnded);
+    this.reopener =
+        new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
+    this.abandoned =
+        new AbandonedRuns(
+            servers.id(),
+            owners,
+            notes,
+            () -> peers.others(servers.id()),
+            session -> peers.online(session),
+            // One note at a time: a lost server may have owned hundreds of large notes.
+            new SequentialExecutor(executor),
+            timer);
+    servers.addListener(reopener);
+    servers.addListener(
+        new QuorumLossNotice(
+            text -> soon(() -> notes.warn(text)),
+            text ->
+                soon(
+                    () -> {
+                      notes.tell(text);
+                      reopener.doubtful();
+                    }),
+            servers::problem,
+            this::later));
+    this.remoteBrowsers =
+        new RemoteBrowsers(servers.id(), metadata, peers, browserFactory, executor, settings);
+    this.restCalls =
+        new RestCalls(servers.id(), restHandler, executor, settings.newWait(), nanoTicker);
+    this.rpc =
+        new NoteRpc(
+            servers.id(),
+            owners,
+            uses,
+            () -> Format.hasOwnNotes(metadata.local().format().number()),
+            remoteBrowsers,
+            new BrowserInbox(views, visitEnds::repeat),
+            reopener,
+            restCalls);
+    this.cleanup =
+        new PeriodicCleanup(
+            owners,
+            notes,
+            moves,
+            remoteBrowsers,
+            restCalls,
+            new IdleNotes(settings.idleMillis(), settings.idleMaxBytes()),
+            nanoTicker);
+  }
+
+  private void requestEnded(String noteId) {
+    cleanup.requestEnded(noteId, this::soon);
+  }
+
+  private void soon(Runnable work) {
+    try {
+      executor.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("Server is stopping, task dropped");
+    }
+  }
+
+  private void later(Runnable work) {
+    try {
+      timer.schedule(work, LATER_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      LOGGER.debug("Server is stopping, task dropped");
+    }
+  }
+
+  /** Starts to follow the log. Call this before this server's session is opened. */
+  public void start() {
+    owners.addListener(reopener::moved);
+    owners.start();
+    watch =
+        metadata.watch(
+            new MetadataListener() {
+              @Override
+              public void sessionExpired(long index, Session session, String reason) {
+                remoteBrowsers.sessionEnded(session.getId());
+              }
+            });
+    abandonedWatch = metadata.watch(abandoned);
+    cleanup.start(timer, executor, Math.max(1, settings.idleMillis() / IDLE_CHECKS));
+  }
+
+  /**
+   * Releases notes, remote browsers and answers that are not in use any more. This also happens
+   * periodically. Blocks.
+   */
+  void cleanUp() {
+    cleanup.run();
+  }
+
+  /** Updates the paths of notes in memory after they were moved. Does not block. */
+  public void moved(Collection<String> noteIds) {
+    soon(() -> noteIds.stream().filter(owners::owns).forEach(this::place));
+  }
+
+  private void place(String noteId) {
+    try {
+      notes.place(noteId);
+    } catch (IOException e) {
+      LOGGER.warn("Path of note not updated note={}", noteId, e);
+    }
+  }
+
+  /**
+   * Releases removed notes a moment later, once for several changes. Call this when this server's
+   * list of notes has changed. Does not block.
+   */
+  public void listChanged() {
+    if (!checksGone.getAndSet(true)) {
+      later(
+          () -> {
+            checksGone.set(false);
+            soon(releaser::releaseGone);
+          });
+    }
+  }
+
+  /**
+   * Releases notes, so that other servers can claim them. Blocks.
+   *
+   * @param all also release notes in which something runs
+   * @return how many notes this server still owns
+   */
+  public int giveAway(boolean all) {
+    return moves.giveAway(all).size();
+  }
+
+  /**
+   * Releases all notes because this server is about to stop. It claims no more notes afterwards.
+   * Blocks for a short time.
+   */
+  public void leave() {
+    leaving = true;
+    moves.leave(settings.handlingMillis(), LEAVE_MILLIS);
+  }
+
+  /**
+   * Runs the action of a request on the owner while no other request and no run uses the note. New
+   * requests wait meanwhile.
+   *
+   * @throws IOException if the action failed or did not run, with a message for the user
+   */
+  public void whileAlone(String noteId, OwnerAction action) throws IOException {
+    boolean alone = uses.closeForOthers(noteId, settings.handlingMillis());
+    try {
+      owners.requireOwned(noteId, "nothing was changed. Try again");
+      if (!alone || !notes.idle(noteId)) {
+        throw new IOException("The note is running or busy. Try again later");
+      }
+      action.run();
+    } finally {
+      uses.open(noteId);
+    }
+  }
+
+  /** Lets the note of the calling thread's request move, although the request is not answered. */
+  public void endUseByRequest() {
+    uses.exitAll();
+    restCalls.endUse();
+  }
+
+  /** Handles calls from other servers. */
+  public NoteCalls rpc() {
+    return rpc;
+  }
+
+  /** Writes notes to the storage. */
+  public NoteWriter writer() {
+    return writer;
+  }
+
+  /** Determines which server may change a note. */
+  public NoteOwners owners() {
+    return owners;
+  }
+
+  /** Notes that this server reads without a claim. */
+  public UnownedNotes unowned() {
+    return unowned;
+  }
+
+  /** Claims notes that this server creates or copies. */
+  public NoteClaimer claimer() {
+    return claimer;
+  }
+
+  /** Releases notes of this server. */
+  public NoteReleaser releaser() {
+    return releaser;
+  }
+
+  /** Handles the requests of this server's users. */
+  public UserRequests requests() {
+    return requests;
+  }
+
+  /** For runs that no user has started. */
+  public NoteRuns runs() {
+    return new NoteRuns(owners, uses);
+  }
+
+  @Override
+  public void close() {
+    if (watch != null) {
+      watch.close();
+      abandonedWatch.close();
+    }
+    owners.close();
+    timer.shutdownNow();
+    executor.shutdownNow();
+  }
+}

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metrics.OperationMetrics;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.NoteUses;
+import org.apache.zeppelin.clustering.notes.Owner;
+import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
+import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
+import org.apache.zeppelin.clustering.rpc.wire.NotOwnerException;
+import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends requests to the present owner of a note. A request that was certainly not received is sent
+ * again, to a new owner if there is one. A request that may have been received is sent again only
+ * if it can be repeated safely.
+ */
+final class OwnerCalls {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(OwnerCalls.class);
+  private static final long PAUSE_MILLIS = 50;
+  private static final long MARGIN_MILLIS = 500;
+
+  private final NoteOwners owners;
+  private final NoteUses uses;
+  private final Peers peers;
+  private final NoteSettings settings;
+  private final LongSupplier nanoTicker;
+  private final OperationMetrics metrics;
+
+  OwnerCalls(
+      NoteOwners owners,
+      NoteUses uses,
+      Peers peers,
+      NoteSettings settings,
+      LongSupplier nanoTicker) {
+    this.owners = owners;
+    this.uses = uses;
+    this.peers = peers;
+    this.settings = settings;
+    this.nanoTicker = nanoTicker;
+    this.metrics = new OperationMetrics(nanoTicker);
+  }
+
+  /** A request to the owner. */
+  @FunctionalInterface
+  interface Call<R> {
+    /**
+     * @param server id of the owner, which can be a different one in each attempt
+     */
+    R call(String server, ClusterService.Iface client) throws TException;
+  }
+
+  /** The answer, and the server that sent it. */
+  static final class Answer<R> {
+    private final String server;
+    private final R value;
+
+    Answer(String server, R value) {
+      this.server = server;
+      this.value = value;
+    }
+
+    String server() {
+      return server;
+    }
+
+    R value() {
+      return value;
+    }
+  }
+
+  /**
+   * Returns the owner's answer. Empty if this server must handle the request: the calling thread
+   * has then begun a use of the note, and must end it.
+   *
+   * @param repeatable true if the request may be executed twice; it is then sent to the next owner
+   *     even if the former one may have received it before it was lost
+   * @throws IOException if the request failed or could not be completed in time, with a message for
+   *     the user
+   */
+  <R> Optional<Answer<R>> call(String noteId, boolean repeatable, Call<R> call) throws IOException {
+    long begin = metrics.begin();
+    try {
+      Optional<Answer<R>> answer = callUntil(begin, noteId, repeatable, call);
+      if (answer.isPresent()) {
+        metrics.succeeded(begin);
+      }
+      return answer;
+    } catch (IOException | RuntimeException e) {
+      if (!(e.getCause() instanceof RefusedException)) {
+        metrics.failed();
+      }
+      throw e;
+    }
+  }
+
+  /** Durations include the search for the owner and all attempts. A refusal is not a failure. */
+  OperationMetrics metrics() {
+    return metrics;
+  }
+
+  private <R> Optional<Answer<R>> callUntil(
+      long begin, String noteId, boolean repeatable, Call<R> call) throws IOException {
+    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.forwardMillis());
+    boolean certain = false;
+    while (true) {
+      if (!uses.enterAsThread(noteId)) {
+        giveUp(end, owners.self(), null);
+        continue;
+      }
+      Owner owner = findInUse(noteId, certain);
+      if (owner.other().isEmpty()) {
+        return Optional.empty();
+      }
+      String server = owner.other().get();
+      long left = TimeUnit.NANOSECONDS.toMillis(end - nanoTicker.getAsLong());
+      try {
+        return Optional.of(
+            new Answer<>(
+                server,
+                peers.call(
+                    server,
+                    Math.max(minMillis(), Math.min(left, settings.callMillis())),
+                    client -> call.call(server, client))));
+      } catch (RefusedException e) {
+        throw new IOException(e.getMessage(), e);
+      } catch (NotOwnerException | UnavailableException e) {
+        giveUp(end, server, e);
+      } catch (RpcUnreachableException e) {
+        if (e.mayHaveBeenReceived() && !repeatable) {
+          throw new IOException(
+              "Server "
+                  + server
+                  + ", which has the note open, does not answer. The request may have been"
+                  + " executed. Check the note before you try again",
+              e);
+        }
+        giveUp(end, server, e);
+      } catch (TException e) {
+        throw new IOException(
+            "Server " + server + ", which has the note open, failed: " + e.getMessage(), e);
+      }
+      certain = true;
+    }
+  }
+
+  /**
+   * The owner may answer only after its handling time. A shorter timeout would report a request as
+   * lost that is being handled.
+   */
+  private long minMillis() {
+    return settings.handlingMillis() + MARGIN_MILLIS;
+  }
+
+  /** Finds the owner, and ends the use of the note unless this server owns it. */
+  private Owner findInUse(String noteId, boolean certain) throws IOException {
+    boolean here = false;
+    try {
+      Owner owner = owners.find(noteId, certain);
+      here = owner.other().isEmpty();
+      return owner;
+    } finally {
+      if (!here) {
+        uses.exitAll();
+      }
+    }
+  }
+
+  private void giveUp(long end, String server, TException reason) throws IOException {
+    LOGGER.debug("Request not accepted, looking up the note's owner server={}", server, reason);
+    if (end - nanoTicker.getAsLong() <= 0) {
+      throw new IOException(
+          "The request was not executed: server "
+              + server
+              + ", which has the note open, cannot be reached. Try again in a moment",
+          reason);
+    }
+    try {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("The request was not executed: this server is stopping", e);
+    }
+  }
+}

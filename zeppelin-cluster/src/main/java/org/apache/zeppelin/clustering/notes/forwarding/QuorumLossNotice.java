@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.servers.SessionListener;
+
+/**
+ * Notifies the users of this server when it loses its connection to the cluster, and when the
+ * connection is back. Short interruptions are not reported. Any thread may call.
+ */
+final class QuorumLossNotice implements SessionListener {
+
+  /** Runs a task after a short delay, on any thread. */
+  @FunctionalInterface
+  interface Later {
+    void run(Runnable what);
+  }
+
+  private final Consumer<String> warning;
+  private final Consumer<String> news;
+  private final Supplier<Optional<String>> reason;
+  private final Later later;
+  private boolean cut;
+  private boolean told;
+
+  /**
+   * @param warning shows an error to all users of this server
+   * @param news shows a notice to the same users
+   * @param reason why this server cannot take part in the cluster, if the cause is known
+   */
+  QuorumLossNotice(
+      Consumer<String> warning,
+      Consumer<String> news,
+      Supplier<Optional<String>> reason,
+      Later later) {
+    this.warning = warning;
+    this.news = news;
+    this.reason = reason;
+    this.later = later;
+  }
+
+  @Override
+  public void onLapsed(String session) {
+    lost();
+  }
+
+  @Override
+  public void onSessionLost(String session) {
+    lost();
+  }
+
+  @Override
+  public void onRecovered(String session) {
+    back();
+  }
+
+  @Override
+  public void onSessionOpened(String session) {
+    back();
+  }
+
+  private synchronized void lost() {
+    if (!cut) {
+      cut = true;
+      later.run(this::tell);
+    }
+  }
+
+  private synchronized void tell() {
+    if (cut && !told) {
+      told = true;
+      warning.accept(
+          "This server has lost its connection to the cluster. Your edits are not being saved. Wait"
+              + " until the connection is back, or use another server."
+              + reason.get().map(why -> " (Reason: " + why + ")").orElse(""));
+    }
+  }
+
+  private synchronized void back() {
+    cut = false;
+    if (told) {
+      told = false;
+      news.accept(
+          "This server is connected to the cluster again. Edits that you made without the"
+              + " connection were not saved.");
+    }
+  }
+}

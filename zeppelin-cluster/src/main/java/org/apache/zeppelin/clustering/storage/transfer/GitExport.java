@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.DeflaterOutputStream;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.eclipse.jgit.dircache.DirCache;
+import org.eclipse.jgit.dircache.DirCacheBuilder;
+import org.eclipse.jgit.dircache.DirCacheEntry;
+import org.eclipse.jgit.lib.CommitBuilder;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.lib.TreeFormatter;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevSort;
+import org.eclipse.jgit.revwalk.RevWalk;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.treewalk.EmptyTreeIterator;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
+import org.eclipse.jgit.util.FS;
+
+/**
+ * Writes the revisions of all notes as the Git history of a notebook directory, one commit for each
+ * revision. All commits of a note have its present file name, because Zeppelin does not follow
+ * renames. The same revisions give the same commits, so only new objects are written.
+ *
+ * <p>Life cycle: new, {@link #add} all revisions, {@link #finish}. Used by one thread.
+ */
+final class GitExport {
+
+  private static final String CONFIG = "[core]\nrepositoryformatversion = 0\nbare = false\n";
+  private static final String BRANCH = "refs/heads/master";
+
+  /** The history before the cluster lost a revision. While it exists, no object is deleted. */
+  private static final String BEFORE_LOSS = "refs/heads/before-loss";
+
+  private final Path git;
+  private final long freeMinBytes;
+  private final DurableFiles disk = new DurableFiles();
+  private final List<Change> changes = new ArrayList<>();
+  private final Map<String, Long> lastMillis = new HashMap<>();
+  private final Set<Path> changedFolders = new HashSet<>();
+
+  /** The checksums of the files of this history, by their names in .git. */
+  private final Map<String, String> sums = new HashMap<>();
+
+  /** A revision. */
+  private static final class Change {
+    private final String file;
+    private final StoredRevision name;
+    private final ObjectId text;
+    private final long position;
+
+    private Change(String file, StoredRevision name, ObjectId text, long position) {
+      this.file = file;
+      this.name = name;
+      this.text = text;
+      this.position = position;
+    }
+  }
+
+  /** A tree of Git. Keys are the bytes of names, with a slash after a folder: Git's order. */
+  private final class Folder {
+    private final Map<String, ObjectId> entries = new TreeMap<>();
+    private final Map<String, Folder> folders = new HashMap<>();
+
+    /** Stores the trees that change, and returns the id of this one. */
+    private ObjectId with(String file, ObjectId text) throws IOException {
+      int slash = file.indexOf('/') + 1;
+      if (slash == 0) {
+        entries.put(file, text);
+      } else {
+        String name = file.substring(0, slash);
+        Folder folder = folders.computeIfAbsent(name, any -> new Folder());
+        entries.put(name, folder.with(file.substring(slash), text));
+      }
+      TreeFormatter tree = new TreeFormatter();
+      entries.forEach(
+          (name, id) ->
+              tree.append(
+                  name.replace("/", "").getBytes(ISO_8859_1),
+                  name.endsWith("/") ? FileMode.TREE : FileMode.REGULAR_FILE,
+                  id));
+      return store(Constants.OBJ_TREE, tree.toByteArray());
+    }
+  }
+
+  /**
+   * @param freeMinBytes free disk space that is reserved for other data
+   */
+  GitExport(Path notebook, long freeMinBytes) throws IOException {
+    this.git = notebook.resolve(Constants.DOT_GIT);
+    this.freeMinBytes = freeMinBytes;
+    for (String folder : List.of("", "objects", "refs", "refs/heads")) {
+      disk.createDirectory(git.resolve(folder));
+    }
+    disk.replace(git.resolve("config"), CONFIG.getBytes(UTF_8));
+    write(Constants.HEAD, "ref: " + BRANCH + "\n");
+  }
+
+  /**
+   * Returns whether another program has created the repository or committed to it. Git and Zeppelin
+   * log their commits, and this class does not.
+   */
+  static boolean isForeign(Path notebook) throws IOException {
+    Path git = notebook.resolve(Constants.DOT_GIT);
+    Path config = git.resolve("config");
+    return Files.isRegularFile(git)
+        || Files.exists(git.resolve(Constants.LOGS))
+        || (Files.exists(config)
+            && !Arrays.equals(Files.readAllBytes(config), CONFIG.getBytes(UTF_8)));
+  }
+
+  /**
+   * Adds the next revision of a note.
+   *
+   * @param file of the note, relative to the directory
+   */
+  void add(String file, StoredRevision name, byte[] text) throws IOException {
+    // The revisions of a note keep their order if the clocks of its owners differ.
+    long position = lastMillis.merge(file, name.getTimeMillis(), Math::max);
+    changes.add(new Change(file, name, store(Constants.OBJ_BLOB, text), position));
+  }
+
+  /**
+   * Adds all revisions of another directory that this class has written.
+   *
+   * @param names the new names of files, by their names there; other files keep theirs
+   */
+  void addRenamed(Path notebook, Map<String, String> names) throws IOException {
+    try (Repository from =
+            new FileRepositoryBuilder()
+                .setGitDir(notebook.resolve(Constants.DOT_GIT).toFile())
+                .build();
+        RevWalk commits = new RevWalk(from);
+        TreeWalk changed = new TreeWalk(from)) {
+      if (Files.exists(notebook.resolve(Constants.DOT_GIT).resolve(BRANCH))) {
+        commits.markStart(commits.parseCommit(from.resolve(BRANCH)));
+      }
+      commits.sort(RevSort.TOPO);
+      commits.sort(RevSort.REVERSE, true);
+      changed.setRecursive(true);
+      changed.setFilter(TreeFilter.ANY_DIFF);
+      for (RevCommit commit : commits) {
+        changed.reset(commit.getTree());
+        if (commit.getParentCount() == 0) {
+          changed.addTree(new EmptyTreeIterator());
+        } else {
+          changed.addTree(commit.getParent(0).getTree());
+        }
+        StoredRevision name =
+            new StoredRevision()
+                .setMessage(commit.getFullMessage())
+                .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime()));
+        while (changed.next()) {
+          String file = changed.getPathString();
+          try (InputStream text = from.open(changed.getObjectId(0)).openStream()) {
+            add(names.getOrDefault(file, file), name, text.readAllBytes());
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * Replaces the former history.
+   *
+   * @param whole false if revisions are missing, which the former history can have
+   * @return the checksums of the files, by their names in .git
+   */
+  Map<String, String> finish(boolean whole) throws IOException {
+    changes.sort(Comparator.comparingLong(change -> change.position));
+    Folder root = new Folder();
+    Map<String, ObjectId> newest = new HashMap<>();
+    ObjectId head = null;
+    for (Change change : changes) {
+      PersonIdent author = new PersonIdent("Zeppelin", "", change.name.getTimeMillis(), 0);
+      CommitBuilder commit = new CommitBuilder();
+      commit.setTreeId(root.with(new String(change.file.getBytes(UTF_8), ISO_8859_1), change.text));
+      commit.setParentIds(head == null ? List.<ObjectId>of() : List.of(head));
+      commit.setAuthor(author);
+      commit.setCommitter(author);
+      commit.setMessage(change.name.getMessage());
+      head = store(Constants.OBJ_COMMIT, commit.build());
+      newest.put(change.file, change.text);
+    }
+    for (Path folder : changedFolders) {
+      disk.flushNames(folder);
+    }
+    Path branch = git.resolve(BRANCH);
+    if (!whole && Files.exists(branch) && !Files.exists(git.resolve(BEFORE_LOSS))) {
+      disk.replace(git.resolve(BEFORE_LOSS), Files.readAllBytes(branch));
+    }
+    if (head == null) {
+      Files.deleteIfExists(branch);
+    } else {
+      write(BRANCH, head.name() + "\n");
+    }
+    writeIndex(newest);
+    if (!Files.exists(git.resolve(BEFORE_LOSS))) {
+      for (Map.Entry<String, Path> file : NoteFiles.files(git).entrySet()) {
+        if (file.getKey().matches("objects/../.*") && !sums.containsKey(file.getKey())) {
+          Files.delete(file.getValue());
+        }
+      }
+    }
+    return sums;
+  }
+
+  /** Without it, Zeppelin's next commit would remove all other notes from the history. */
+  private void writeIndex(Map<String, ObjectId> files) throws IOException {
+    Files.deleteIfExists(git.resolve("index.lock"));
+    DirCache index = new DirCache(git.resolve("index").toFile(), FS.DETECTED);
+    DirCacheBuilder builder = index.builder();
+    files.forEach(
+        (file, text) -> {
+          DirCacheEntry entry = new DirCacheEntry(file);
+          entry.setFileMode(FileMode.REGULAR_FILE);
+          entry.setObjectId(text);
+          builder.add(entry);
+        });
+    if (!index.lock() || !builder.commit()) {
+      throw new IOException("the index in " + git + " cannot be written");
+    }
+    disk.replace(git.resolve("index"), Files.readAllBytes(git.resolve("index")));
+  }
+
+  private void write(String name, String text) throws IOException {
+    disk.replace(git.resolve(name), text.getBytes(UTF_8));
+    sums.put(name, NoteFiles.sum(text.getBytes(UTF_8)));
+  }
+
+  /** Stores a loose object. Unlike JGit, this replaces a damaged one. */
+  private ObjectId store(int type, byte[] content) throws IOException {
+    ObjectId id;
+    try (ObjectInserter.Formatter ids = new ObjectInserter.Formatter()) {
+      id = ids.idFor(type, content);
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = new DeflaterOutputStream(bytes)) {
+      out.write((Constants.typeString(type) + " " + content.length + "\0").getBytes(UTF_8));
+      out.write(content);
+    }
+    byte[] object = bytes.toByteArray();
+    String name = "objects/" + id.name().substring(0, 2) + "/" + id.name().substring(2);
+    Path file = git.resolve(name);
+    if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), object)) {
+      ExportDirectory.requireSpace(git, object.length, freeMinBytes);
+      disk.createDirectory(file.getParent());
+      Files.deleteIfExists(file);
+      disk.write(file, object);
+      changedFolders.add(file.getParent());
+    }
+    sums.put(name, NoteFiles.sum(object));
+    return id;
+  }
+}

@@ -1,0 +1,390 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import com.google.common.collect.Sets;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.words.Words;
+import org.eclipse.jgit.lib.ObjectId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Pushes the notes to a Git remote, with the files of a backup and a commit for each revision.
+ *
+ * <p>The entry {@code lock/mirror} names the one server that pushes, and has its last result.
+ * Another server takes over when that session has ended, or after a failure. A server that has
+ * failed tries again when all others have, or when none has for an interval. The remote's history
+ * says which revisions it has. After its first round, a server reads only the notes whose pointers
+ * have changed.
+ *
+ * <p>One thread calls {@link #run}; any thread may read.
+ */
+public final class GitMirror {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GitMirror.class);
+
+  /**
+   * Its texts are the server of the last round, and lines with the other fields of {@link State}.
+   */
+  private static final String KEY = Keys.LOCK_PREFIX + "mirror";
+
+  /** A stored revision has no author. These entries have them until the push, by revision id. */
+  private static final String AUTHORS = Keys.LOCK_PREFIX + "author/";
+
+  private static final int AUTHORS_REMOVED_TOGETHER = 1_000;
+  private static final int FAILURE_CHARS = 500;
+
+  private final Metadata metadata;
+  private final NoteSource source;
+  private final MirrorBranch branch;
+  private final LongSupplier wallMillis;
+
+  /** The remote has the notes of this view; null if it can lack any. */
+  private MetadataView pushed;
+
+  /** The texts that this server has read, by note id. */
+  private final Map<String, Map.Entry<SegmentPointer, ObjectId>> texts = new HashMap<>();
+
+  /** The lists of revisions that the remote has completely, by note id. */
+  private final Map<String, SegmentPointer> lists = new HashMap<>();
+
+  /** Why the last round of this server has failed; empty if it has not. */
+  private String ownFailure = "";
+
+  /** The number of failures after that round; 0 if a round has succeeded since. */
+  private long failedAt;
+
+  /** The version of the entry one interval ago. */
+  private long seenVersion;
+
+  /** The result of the last round. Immutable. */
+  public static final class State {
+    /** Of the server that pushes; empty after a failure, until the next one begins. */
+    private final String session;
+
+    private final String server;
+
+    /** The begin of the last round that succeeded; 0 if there is none. */
+    private final long goodMillis;
+
+    private final long failures;
+    private final String failure;
+
+    private State(String session, String server, long goodMillis, long failures, String failure) {
+      this.session = session;
+      this.server = server;
+      this.goodMillis = goodMillis;
+      this.failures = failures;
+      this.failure = failure;
+    }
+
+    private static State of(Optional<Entry> entry) {
+      String[] lines =
+          entry
+              .map(present -> present.getValue().getLock().getOwnerSession())
+              .orElse("\n0\n0\n")
+              .split("\n", -1);
+      String server = entry.map(present -> present.getValue().getLock().getOwner()).orElse("");
+      return new State(
+          lines[0], server, Long.parseLong(lines[1]), Long.parseLong(lines[2]), lines[3]);
+    }
+
+    /** Id of the server that ran the last round; empty before the first. */
+    public String server() {
+      return server;
+    }
+
+    /** Number of rounds that have failed since the last good one. */
+    public long failures() {
+      return failures;
+    }
+
+    /** Why the last round has failed, without a period; empty if it has not. */
+    public String failure() {
+      return failure;
+    }
+  }
+
+  /** A revision that the remote lacks. */
+  private static final class Revision {
+    private final String noteId;
+    private final StoredRevision name;
+    private final ObjectId text;
+    private final long position;
+
+    private Revision(String noteId, StoredRevision name, ObjectId text, long position) {
+      this.noteId = noteId;
+      this.name = name;
+      this.text = text;
+      this.position = position;
+    }
+  }
+
+  public GitMirror(
+      Metadata metadata, NoteSource source, MirrorBranch branch, LongSupplier wallMillis) {
+    this.metadata = metadata;
+    this.source = source;
+    this.branch = branch;
+    this.wallMillis = wallMillis;
+  }
+
+  /** Returns the command that records the author. Commit it together with the revision. */
+  public static Command author(String revisionId, String user) {
+    return Command.put(
+        new PutCommand(AUTHORS + revisionId, EntryValue.lock(new LockEntry(user, ""))));
+  }
+
+  /** The same on all servers. */
+  public State state() {
+    return State.of(metadata.local().get(KEY));
+  }
+
+  /** The remote has everything that was saved longer ago. Empty before the first good round. */
+  public Optional<Duration> delay() {
+    long millis = state().goodMillis;
+    return millis == 0
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(Math.max(0, wallMillis.getAsLong() - millis)));
+  }
+
+  /**
+   * Pushes what has changed, unless another server is in charge.
+   *
+   * @param session of this server
+   */
+  public void run(String session) {
+    MetadataView view = metadata.local();
+    // The notes that are not imported yet would be removed from the branch.
+    if (view.get(Keys.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()) {
+      return;
+    }
+    Optional<Entry> entry = view.get(KEY);
+    State last = State.of(entry);
+    boolean unchanged = EntryCommands.version(entry) == seenVersion;
+    seenVersion = EntryCommands.version(entry);
+    if (last.failures == 0) {
+      failedAt = 0;
+      ownFailure = "";
+    }
+    try {
+      if (!last.session.equals(session)) {
+        State claim = new State(session, last.server, last.goodMillis, last.failures, last.failure);
+        if (view.session(last.session).isPresent()
+            || !(unchanged || othersHaveTried(view, last))
+            || !commit(session, entry, claim, List.of())) {
+          return;
+        }
+        if (last.failures == 0) {
+          LOG.info("This server pushes to the Git mirror session={}", session);
+        }
+      }
+      long beginMillis = wallMillis.getAsLong();
+      Round round = new Round();
+      String failure = round.run();
+      if (failure.isEmpty() ? last.failures > 0 : !failure.equals(ownFailure)) {
+        LOG.warn("Git mirror {}", failure.isEmpty() ? "works again" : "failed reason=" + failure);
+      }
+      String self = metadata.serverId();
+      State next =
+          failure.isEmpty()
+              ? new State(session, self, beginMillis, 0, "")
+              : new State("", self, last.goodMillis, last.failures + 1, failure);
+      ownFailure = failure;
+      failedAt = next.failures;
+      entry = Blocking.await(metadata.get(KEY));
+      if (State.of(entry).session.equals(session)) {
+        commit(session, entry, next, round.pushedAuthors);
+      }
+    } catch (MetadataException e) {
+      LOG.debug("State of the Git mirror not committed", e);
+    }
+  }
+
+  /** Otherwise, two servers that fail could keep the task from a third. */
+  private boolean othersHaveTried(MetadataView view, State last) {
+    return failedAt == 0 || last.failures - failedAt >= view.list(Keys.SERVER_PREFIX).size() - 1;
+  }
+
+  private boolean commit(String session, Optional<Entry> present, State state, List<Command> with) {
+    String lines =
+        state.session + "\n" + state.goodMillis + "\n" + state.failures + "\n" + state.failure;
+    EntryValue value = EntryValue.lock(new LockEntry(state.server, lines));
+    List<Command> commands = new ArrayList<>();
+    commands.add(EntryCommands.requireSession(session));
+    commands.add(EntryCommands.set(KEY, EntryCommands.version(present), value));
+    commands.addAll(with);
+    return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
+  }
+
+  /** Commits what the remote lacks, and pushes it. */
+  private final class Round {
+    private final List<Command> pushedAuthors = new ArrayList<>();
+    private final List<Revision> revisions = new ArrayList<>();
+    private final Map<String, SegmentPointer> readLists = new HashMap<>();
+
+    /** Returns why the remote lacks something; empty if it does not. */
+    private String run() {
+      String failure;
+      try {
+        failure = push();
+      } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) {
+        failure = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
+      }
+      failure = Words.printable(branch.explain(failure));
+      return failure.substring(0, Math.min(failure.length(), FAILURE_CHARS));
+    }
+
+    private String push() throws IOException {
+      // Before the notes are read: a paused server must not put old texts on a newer commit.
+      if (branch.fetch()) {
+        lists.clear();
+        pushed = null;
+      }
+      MetadataView before = pushed;
+      // A round that fails can have pushed a part of its changes.
+      pushed = null;
+      MetadataView view = source.latest();
+      Set<String> moved = view.changedSince(before, Keys.PATH_PREFIX);
+      Map<String, ObjectId> newest = new HashMap<>();
+      if (before == null || !moved.isEmpty()) {
+        newest.put(NoteFiles.PATHS, followPaths(view));
+      }
+      Map<String, String> files = new TreeMap<>();
+      for (String noteId : Sets.union(moved, view.changedSince(before, Keys.CONTENT_PREFIX))) {
+        view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
+            .ifPresent(path -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
+      }
+
+      String failure = "";
+      for (String noteId : files.keySet()) {
+        try {
+          read(noteId).ifPresent(text -> newest.put(files.get(noteId), text));
+        } catch (IOException e) {
+          // The other notes are pushed, and this one keeps its file.
+          failure = "Note " + noteId + " cannot be read: " + e.getMessage();
+        }
+      }
+      revisions.sort(Comparator.comparingLong(revision -> revision.position));
+      for (Revision each : revisions) {
+        Optional<Entry> author = metadata.local().get(AUTHORS + each.name.getId());
+        branch.commit(
+            Map.of(files.get(each.noteId), each.text),
+            each.noteId,
+            each.name,
+            author.map(entry -> entry.getValue().getLock().getOwner()));
+      }
+      branch.commit(newest, "Update notes");
+      branch.push();
+
+      lists.putAll(readLists);
+      if (failure.isEmpty()) {
+        pushed = view;
+        view.versions(AUTHORS).keySet().stream()
+            .limit(AUTHORS_REMOVED_TOGETHER)
+            .forEach(revisionId -> pushedAuthors.add(EntryCommands.remove(AUTHORS + revisionId)));
+      }
+      return failure;
+    }
+
+    /** Moves and removes files. Returns the file with the paths of those with substitute names. */
+    private ObjectId followPaths(MetadataView view) throws IOException {
+      Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
+      texts.keySet().retainAll(paths.keySet());
+      lists.keySet().retainAll(paths.keySet());
+      Map<String, String> files = new HashMap<>();
+      paths.forEach(
+          (noteId, path) -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
+      branch.commit(moves(files), "Move and remove notes");
+      paths.keySet().removeIf(noteId -> !files.get(noteId).contains("~"));
+      return branch.store(NoteFiles.json(new TreeMap<>(paths)));
+    }
+
+    /** A commit without other changes lets Git follow the files. */
+    private Map<String, ObjectId> moves(Map<String, String> files) {
+      Map<String, ObjectId> present = branch.files();
+      Map<String, ObjectId> changes = new HashMap<>();
+      present.forEach(
+          (file, text) -> {
+            String wanted = NoteFiles.isNote(file) ? files.get(NoteFiles.noteId(file)) : file;
+            if (!file.equals(wanted)) {
+              changes.put(file, ObjectId.zeroId());
+              if (wanted != null && !present.containsKey(wanted)) {
+                changes.put(wanted, text);
+              }
+            }
+          });
+      return changes;
+    }
+
+    /** Collects the new revisions of a note, and returns its text; empty if it was removed. */
+    private Optional<ObjectId> read(String noteId) throws IOException {
+      // The newest pointer, because the segments of older ones are deleted.
+      Optional<Entry> entry = metadata.local().get(Keys.content(noteId));
+      if (entry.isEmpty()) {
+        return Optional.empty();
+      }
+      ContentEntry pointer = entry.get().getValue().getContent();
+      Map.Entry<SegmentPointer, ObjectId> text = texts.get(noteId);
+      if (text == null
+          || !text.getKey().equals(pointer.getNote())
+          || !branch.isStored(text.getValue())) {
+        text = Map.entry(pointer.getNote(), store(noteId, pointer.getNote()));
+        texts.put(noteId, text);
+      }
+      if (pointer.isSetRevisions() && !pointer.getRevisions().equals(lists.get(noteId))) {
+        readRevisions(noteId, pointer.getRevisions());
+      }
+      return Optional.of(text.getValue());
+    }
+
+    private void readRevisions(String noteId, SegmentPointer list) throws IOException {
+      long position = 0;
+      for (StoredRevision each : Pointers.revisions(source.read(noteId, list))) {
+        // The revisions of a note keep their order if the clocks of its owners differ.
+        position = Math.max(position, each.getTimeMillis());
+        try {
+          if (!branch.has(noteId, each.getId())) {
+            revisions.add(new Revision(noteId, each, store(noteId, each.getNote()), position));
+          }
+        } catch (IOException e) {
+          if (!source.isLost(e)) {
+            throw e;
+          }
+          LOG.warn("Lost revision not pushed note={} revision={}", noteId, each.getId());
+        }
+      }
+      readLists.put(noteId, list);
+    }
+
+    private ObjectId store(String noteId, SegmentPointer text) throws IOException {
+      return branch.store(NoteFiles.ascii(source.read(noteId, text)));
+    }
+  }
+}

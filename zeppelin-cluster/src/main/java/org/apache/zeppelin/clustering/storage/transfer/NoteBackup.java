@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+
+/**
+ * Writes the notes with their revisions, permissions, interpreter settings and credentials to a
+ * directory, in the form that Zeppelin has them in its installation directory. Then it reads all
+ * files again. A backup into the same directory writes only what has changed. Any thread may call.
+ */
+public final class NoteBackup {
+
+  static final String NOTES = "notebook";
+  static final String CONF = "conf";
+
+  /** A note that is saved during the backup may need another attempt. */
+  private static final int ATTEMPTS = 5;
+
+  private final NoteSource source;
+  private final FileNames names;
+  private final long freeMinBytes;
+  private final LongSupplier wallMillis;
+  private final DurableFiles disk = new DurableFiles();
+  private final ReentrantLock running = new ReentrantLock();
+
+  /**
+   * @param freeMinBytes free disk space that is reserved for other data
+   */
+  public NoteBackup(
+      NoteSource source, FileNames names, long freeMinBytes, LongSupplier wallMillis) {
+    this.names = names;
+    this.source = source;
+    this.freeMinBytes = freeMinBytes;
+    this.wallMillis = wallMillis;
+  }
+
+  /**
+   * Returns when the directory has everything that was saved before the call and is not lost.
+   *
+   * @param known what the source is known to lack, as clauses
+   * @return what the backup lacks because it is lost, as clauses; empty if it is complete
+   * @throws IOException if another attempt can give more, with a message for the user
+   * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
+   */
+  public List<String> write(Path directory, CredentialsFile credentials, List<String> known)
+      throws IOException {
+    if (!running.tryLock()) {
+      throw new IOException("Another backup is running on this server. Try again later");
+    }
+    try {
+      return new Run(directory, credentials).write(known);
+    } catch (IOException e) {
+      throw new IOException("The backup is not complete: " + e.getMessage(), e);
+    } finally {
+      running.unlock();
+    }
+  }
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /** One backup. */
+  private final class Run {
+    private final Path directory;
+    private final CredentialsFile credentials;
+    private final ExportDirectory notes;
+
+    /** The checksums of the notes in the directory, by id. */
+    private final Map<String, String> texts = new HashMap<>();
+
+    /** Ids of the notes whose files did not match their checksums. */
+    private final Set<String> damaged = new HashSet<>();
+
+    // Results of the last attempt.
+    private final Map<String, String> files = new HashMap<>();
+    private final List<String> lacks = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    private Run(Path directory, CredentialsFile credentials) {
+      this.directory = directory;
+      this.credentials = credentials;
+      this.notes = new ExportDirectory(directory.resolve(NOTES), freeMinBytes, names, disk);
+    }
+
+    private List<String> write(List<String> known) throws IOException {
+      MetadataView view = source.latest();
+      // A recovered cluster can lack what a backup of the former one has.
+      open(store(view).getValue().getStore().getId() + RecoveryMark.suffix(view));
+      attempt(view, false);
+      for (int attempt = 2; attempt <= ATTEMPTS && !problems.isEmpty(); attempt++) {
+        view = source.latest();
+        attempt(view, attempt == ATTEMPTS);
+      }
+      if (!new ImportOrder(store(view)).isComplete()) {
+        (source.isStopped() ? lacks : problems)
+            .add("the import of the notes has not ended, so it has only the imported ones");
+      }
+      if (!problems.isEmpty()) {
+        throw new IOException(
+            (problems.size() > 1 ? problems.size() + " errors, the first is " : "")
+                + problems.get(0));
+      }
+      lacks.addAll(0, known);
+      new BackupManifest(wallMillis.getAsLong(), lacks, files).write(directory);
+      return lacks;
+    }
+
+    private Entry store(MetadataView view) throws IOException {
+      return view.get(Keys.NOTE_STORE)
+          .orElseThrow(() -> new IOException("the cluster has no notes yet"));
+    }
+
+    private void open(String store) throws IOException {
+      for (String name : BackupConf.FILES) {
+        Path file = directory.resolve(CONF).resolve(name);
+        if (Files.exists(file) && !ExportDirectory.isCopyOf(directory.resolve(NOTES), store)) {
+          throw new IOException(
+              file
+                  + " is not from a backup of this cluster. Move it away, or use another directory");
+        }
+      }
+      notes.open(store);
+      disk.createDirectory(directory.resolve(CONF));
+      Map<String, String> former =
+          BackupManifest.read(directory).map(manifest -> manifest.files).orElse(Map.of());
+      former.forEach(
+          (name, sum) -> {
+            if (NoteFiles.isNote(name)) {
+              texts.put(NoteFiles.noteId(name), sum);
+            }
+          });
+      new BackupManifest(0, List.of(), former).write(directory);
+    }
+
+    private void attempt(MetadataView view, boolean last) throws IOException {
+      files.clear();
+      lacks.clear();
+      problems.clear();
+      Map<String, String> paths = new TreeMap<>(NotePaths.paths(view.list(Keys.PATH_PREFIX)));
+      // First, so that no note is ever restored without them: it would be public. The files of
+      // removed notes are still there if this server is lost before the end of the backup.
+      Set<String> noteIds = new HashSet<>(paths.keySet());
+      noteIds.addAll(notes.notes());
+      writeConf(BackupConf.PERMISSIONS, BackupConf.permissions(view, noteIds));
+      writeSettings(view);
+      notes.writePaths(paths);
+      files.put(NOTES + "/" + NoteFiles.PATHS, NoteFiles.sum(NoteFiles.json(new TreeMap<>(paths))));
+      for (String noteId : notes.notes()) {
+        if (!paths.containsKey(noteId)) {
+          forNote(noteId, () -> notes.remove(noteId, wallMillis.getAsLong()));
+        }
+      }
+      notes.expire(wallMillis.getAsLong() - NoteExport.REMOVED_MILLIS);
+      paths.forEach((noteId, path) -> forNote(noteId, () -> writeText(view, noteId, path)));
+      // The rest takes long, and more notes would be saved meanwhile.
+      if (problems.isEmpty() || last) {
+        writeHistory(view, paths);
+        verify();
+      }
+    }
+
+    /** A failure must not keep other notes from being written. */
+    private void forNote(String noteId, Step step) {
+      try {
+        step.run();
+      } catch (IOException | RuntimeException e) {
+        problems.add("note " + noteId + ": " + e.getMessage());
+      }
+    }
+
+    private void writeConf(String name, byte[] content) throws IOException {
+      disk.replace(directory.resolve(CONF).resolve(name), content);
+      files.put(CONF + "/" + name, NoteFiles.sum(content));
+    }
+
+    private void writeSettings(MetadataView view) throws IOException {
+      writeConf(BackupConf.INTERPRETERS, BackupConf.interpreters(view));
+      Optional<byte[]> helium = BackupConf.helium(view);
+      if (helium.isPresent()) {
+        writeConf(BackupConf.HELIUM, helium.get());
+      }
+      Map<String, Object> users = new TreeMap<>();
+      for (Entry entry : view.list(Keys.CREDENTIAL_PREFIX)) {
+        String user = entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length());
+        try {
+          String json = credentials.open(user, entry.getValue().getCredential());
+          users.put(user, Map.of("userCredentials", new Gson().fromJson(json, JsonObject.class)));
+        } catch (IOException e) {
+          lacks.add(e.getMessage());
+        }
+      }
+      String json = new String(NoteFiles.json(Map.of("credentialsMap", users)), UTF_8);
+      writeConf(BackupConf.CREDENTIALS, credentials.encrypt(json).getBytes(UTF_8));
+    }
+
+    private void writeText(MetadataView view, String noteId, String path) throws IOException {
+      notes.move(noteId, path);
+      Entry content = content(view, noteId);
+      if (!notes.has(noteId, content.getModifiedMillis()) || !texts.containsKey(noteId)) {
+        Optional<byte[]> text = read(noteId, content, content.getValue().getContent().getNote());
+        if (text.isPresent()) {
+          writeFile(noteId, path, text.get(), content.getModifiedMillis());
+        } else if (!salvage(noteId, path, content)) {
+          lacks.add("Note " + path + " (" + noteId + "): no state of it is whole");
+          return;
+        }
+      }
+      files.put(NOTES + "/" + notes.name(noteId, path), texts.get(noteId));
+    }
+
+    private Entry content(MetadataView view, String noteId) throws IOException {
+      return view.get(Keys.content(noteId)).orElseThrow(() -> new IOException("it has no text"));
+    }
+
+    /** Returns empty if the text is lost. */
+    private Optional<byte[]> read(String noteId, Entry content, SegmentPointer segment)
+        throws IOException {
+      try {
+        return Optional.of(source.read(noteId, segment));
+      } catch (IOException e) {
+        if (NoteSalvage.isLost(source, content, e)) {
+          return Optional.empty();
+        }
+        throw e;
+      }
+    }
+
+    private void writeFile(String noteId, String path, byte[] text, long millis)
+        throws IOException {
+      byte[] ascii = NoteFiles.ascii(text);
+      notes.write(noteId, path, ascii, millis);
+      texts.put(noteId, NoteFiles.sum(ascii));
+      damaged.remove(noteId);
+    }
+
+    /** Returns false if there is no state. The file of an earlier backup can be the newest one. */
+    private boolean salvage(String noteId, String path, Entry content) throws IOException {
+      NoteSalvage state = NoteSalvage.of(source, noteId, content);
+      long present = damaged.contains(noteId) ? -1 : notes.committedMillis(noteId).orElse(-1);
+      if (present >= state.millis()) {
+        if (!texts.containsKey(noteId)) {
+          Path file = directory.resolve(NOTES).resolve(notes.name(noteId, path));
+          texts.put(noteId, NoteFiles.sum(Files.readAllBytes(file)));
+        }
+      } else if (state.text().isPresent()) {
+        writeFile(noteId, path, state.text().get(), state.millis());
+      } else {
+        return false;
+      }
+      long millis = Math.max(present, state.millis());
+      if (millis < content.getModifiedMillis()) {
+        lacks.add("Note " + path + " (" + noteId + "): " + NoteSalvage.loss(millis));
+      }
+      return true;
+    }
+
+    private void writeHistory(MetadataView view, Map<String, String> paths) throws IOException {
+      if (GitExport.isForeign(directory.resolve(NOTES))) {
+        lacks.add(
+            "Revisions: another program uses the Git repository in "
+                + directory.resolve(NOTES)
+                + ". Use another directory to get them");
+        return;
+      }
+      GitExport git = new GitExport(directory.resolve(NOTES), freeMinBytes);
+      int lacked = lacks.size();
+      int failed = problems.size();
+      paths.forEach((noteId, path) -> forNote(noteId, () -> addRevisions(git, view, noteId, path)));
+      // Otherwise the former history stays.
+      if (problems.size() == failed) {
+        git.finish(lacks.size() == lacked)
+            .forEach((name, sum) -> files.put(NOTES + "/.git/" + name, sum));
+      }
+    }
+
+    private void addRevisions(GitExport git, MetadataView view, String noteId, String path)
+        throws IOException {
+      Entry content = content(view, noteId);
+      ContentEntry pointer = content.getValue().getContent();
+      if (!pointer.isSetRevisions()) {
+        return;
+      }
+      String note = "Note " + path + " (" + noteId + "): ";
+      Optional<byte[]> list = read(noteId, content, pointer.getRevisions());
+      if (list.isEmpty()) {
+        lacks.add(note + "its revisions are lost");
+        return;
+      }
+      for (StoredRevision revision : Pointers.revisions(list.get())) {
+        Optional<byte[]> text = read(noteId, content, revision.getNote());
+        if (text.isPresent()) {
+          git.add(notes.name(noteId, path), revision, NoteFiles.ascii(text.get()));
+        } else {
+          lacks.add(note + "its revision \"" + revision.getMessage() + "\" is lost");
+        }
+      }
+    }
+
+    /** The next attempt writes a damaged file again. */
+    private void verify() throws IOException {
+      for (String name : new BackupManifest(0, lacks, files).damaged(directory)) {
+        problems.add("file " + name + " differs from what was written. Check the disk");
+        if (NoteFiles.isNote(name)) {
+          texts.remove(NoteFiles.noteId(name));
+          damaged.add(NoteFiles.noteId(name));
+        }
+      }
+    }
+  }
+}

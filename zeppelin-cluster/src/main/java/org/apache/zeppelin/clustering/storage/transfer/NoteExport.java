@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of all notes as .zpln files up to date. Writes a note a minute after the last
+ * change, and after 15 minutes at the latest. Follows moves and removals within seconds, and keeps
+ * the files of removed notes for a day.
+ *
+ * <p>Life cycle: new, {@link #start started}, {@link #close closed}.
+ */
+public final class NoteExport implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NoteExport.class);
+  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(15);
+  private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long PERIOD_MILLIS = 5_000;
+
+  /** A single run also fails if a note is saved while it is read. */
+  private static final int LASTING_RUNS = 3;
+
+  private static final long EXPIRY_NANOS = TimeUnit.HOURS.toNanos(1);
+  static final long REMOVED_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  private final Metadata metadata;
+  private final ExportDirectory files;
+  private final Texts texts;
+  private final LongSupplier nanoTicker;
+  private final LongSupplier wallMillis;
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-copies");
+
+  /** True if this server has applied everything that was committed before its start. */
+  private boolean caughtUp;
+
+  /** The view of the last run; null before the first. */
+  private MetadataView seen;
+
+  /** The notes whose files can be out of date. */
+  private final Set<String> due = new LinkedHashSet<>();
+
+  /** Changes that are not copied yet, by note. */
+  private final Map<String, Change> changes = new HashMap<>();
+
+  private String reported = "";
+  private int failedRuns;
+  private volatile String lasting = "";
+
+  /** When the files of removed notes were last checked; empty before the first time. */
+  private OptionalLong expiredNanos = OptionalLong.empty();
+
+  /** Reads notes. */
+  @FunctionalInterface
+  public interface Texts {
+
+    /** Returns the text in UTF-8. */
+    byte[] read(String noteId, ContentEntry pointer) throws IOException;
+  }
+
+  /** A note that has changed since its file was written. */
+  private static final class Change {
+    private final long firstNanos;
+    private long version;
+    private long lastNanos;
+
+    private Change(long nowNanos) {
+      firstNanos = nowNanos;
+    }
+  }
+
+  /**
+   * @param nanoTicker monotonic clock in nanoseconds
+   * @param wallMillis wall clock, for the times of the files of removed notes
+   */
+  public NoteExport(
+      Metadata metadata,
+      ExportDirectory files,
+      Texts texts,
+      LongSupplier nanoTicker,
+      LongSupplier wallMillis) {
+    this.metadata = metadata;
+    this.files = files;
+    this.texts = texts;
+    this.nanoTicker = nanoTicker;
+    this.wallMillis = wallMillis;
+  }
+
+  public void start() {
+    DaemonThreads.repeat(timer, this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Copies the notes that are due. */
+  void run() {
+    if (!caughtUp) {
+      try {
+        // An old list of notes would delete the files of newer ones.
+        Blocking.await(metadata.get(Keys.NOTE_STORE));
+        caughtUp = true;
+      } catch (MetadataException e) {
+        LOG.debug("No majority, notes not copied to plain files", e);
+        return;
+      }
+    }
+    run(false, Long.MAX_VALUE);
+  }
+
+  /** What has failed in the last runs, as a clause; empty if nothing has. Any thread may call. */
+  public String problem() {
+    return lasting;
+  }
+
+  /** Copies all notes that have changed, but begins none after 10 s. */
+  @Override
+  public void close() {
+    // Not interrupted, because that would close the files that are being read.
+    timer.shutdown();
+    DaemonThreads.await(timer);
+    if (timer.isTerminated() && caughtUp) {
+      run(true, LAST_NANOS);
+    }
+  }
+
+  private void run(boolean all, long maxNanos) {
+    MetadataView view = metadata.local();
+    if (view.get(Keys.NOTE_STORE).isPresent()) {
+      report(copy(view, all, maxNanos));
+    }
+  }
+
+  /** Returns what has failed. */
+  private List<String> copy(MetadataView view, boolean all, long maxNanos) {
+    long startNanos = nanoTicker.getAsLong();
+    List<String> problems = new ArrayList<>();
+    try {
+      files.open(view.get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId());
+      Set<String> moved = view.changedSince(seen, Keys.PATH_PREFIX);
+      if (files.needsPaths(moved, noteId -> path(view, noteId), all || seen == null)) {
+        files.writePaths(NotePaths.paths(view.list(Keys.PATH_PREFIX)));
+      }
+      due.addAll(seen == null ? files.notes() : view.changedSince(seen, Keys.CONTENT_PREFIX));
+      due.addAll(moved);
+      seen = view;
+      if (expiredNanos.isEmpty() || startNanos - expiredNanos.getAsLong() >= EXPIRY_NANOS) {
+        files.expire(wallMillis.getAsLong() - REMOVED_MILLIS);
+        expiredNanos = OptionalLong.of(startNanos);
+      }
+      for (String noteId : List.copyOf(due)) {
+        if (nanoTicker.getAsLong() - startNanos < maxNanos) {
+          try {
+            follow(view, noteId, all);
+          } catch (IOException | RuntimeException e) {
+            // A failure must not keep other notes from being copied.
+            problems.add("note " + noteId + ": " + e.getMessage());
+          }
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      problems.add(String.valueOf(e.getMessage()));
+    }
+    return problems;
+  }
+
+  private static Optional<String> path(MetadataView view, String noteId) {
+    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
+  }
+
+  private void report(List<String> problems) {
+    String problem = problems.isEmpty() ? "" : problems.get(0);
+    if (!problem.isEmpty() && !problem.equals(reported)) {
+      LOG.warn(
+          "Notes not copied to plain files, retrying problems={} first={}",
+          problems.size(),
+          problem);
+    }
+    reported = problem;
+    failedRuns = problem.isEmpty() ? 0 : failedRuns + 1;
+    lasting = failedRuns >= LASTING_RUNS ? problem : "";
+  }
+
+  private void follow(MetadataView view, String noteId, boolean all) throws IOException {
+    Optional<String> path = path(view, noteId);
+    Optional<Entry> content = view.get(Keys.content(noteId));
+    if (path.isEmpty()) {
+      files.remove(noteId, wallMillis.getAsLong());
+    } else {
+      files.move(noteId, path.get());
+      if (content.isPresent() && !files.has(noteId, content.get().getModifiedMillis())) {
+        if (!isDue(noteId, content.get().getVersion()) && !all) {
+          return;
+        }
+        byte[] text = texts.read(noteId, content.get().getValue().getContent());
+        files.write(noteId, path.get(), NoteFiles.ascii(text), content.get().getModifiedMillis());
+      }
+    }
+    changes.remove(noteId);
+    due.remove(noteId);
+  }
+
+  private boolean isDue(String noteId, long version) {
+    long nowNanos = nanoTicker.getAsLong();
+    Change change = changes.computeIfAbsent(noteId, id -> new Change(nowNanos));
+    if (change.version != version) {
+      change.version = version;
+      change.lastNanos = nowNanos;
+    }
+    return nowNanos - change.lastNanos >= QUIET_NANOS
+        || nowNanos - change.firstNanos >= LONGEST_NANOS;
+  }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import com.google.gson.reflect.TypeToken;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+
+/**
+ * Finds and encodes the files in a notebook directory so that each Zeppelin can read them.
+ *
+ * <p>The cluster accepts paths that Zeppelin cannot read back from a file name. Such a file gets a
+ * substitute name, see {@link FileNames}. The file {@link #PATHS} has the real paths.
+ */
+public final class NoteFiles {
+
+  /** The paths by note id, as JSON. */
+  public static final String PATHS = ".note-paths.json";
+
+  /** Prefix of the folders to which a restore moves what is in its way. */
+  static final String ASIDE = ".before-restore-";
+
+  /** True if the locale of this JVM does not store file names in UTF-8. */
+  static final boolean ASCII_ONLY =
+      !"UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
+
+  static final String SUFFIX = ".zpln";
+
+  private static final int DELETE = 0x7f;
+
+  private NoteFiles() {}
+
+  /** SHA-256 in hex digits. */
+  static String sum(byte[] content) {
+    return Hashing.sha256().hashBytes(content).toString();
+  }
+
+  /**
+   * Returns the same JSON with escapes for all characters outside ASCII. Zeppelin reads its files
+   * in the encoding of its settings or of its locale.
+   */
+  static byte[] ascii(byte[] json) {
+    int first = 0;
+    while (first < json.length && json[first] >= 0) {
+      first++;
+    }
+    if (first == json.length) {
+      return json;
+    }
+    StringBuilder text = new StringBuilder(json.length);
+    new String(json, UTF_8)
+        .chars()
+        .forEach(
+            c -> {
+              if (c > DELETE) {
+                text.append("\\u").append(Integer.toHexString(0x10000 | c), 1, 5);
+              } else {
+                text.append((char) c);
+              }
+            });
+    return text.toString().getBytes(UTF_8);
+  }
+
+  static byte[] json(Object value) {
+    return ascii(new Gson().toJson(value).getBytes(UTF_8));
+  }
+
+  static boolean isNote(String file) {
+    return file.endsWith(SUFFIX);
+  }
+
+  static String noteId(String file) {
+    return file.substring(file.lastIndexOf('_') + 1, file.length() - SUFFIX.length());
+  }
+
+  /** All files below a directory, by their relative names. Does not depend on the locale. */
+  static Map<String, Path> files(Path directory) throws IOException {
+    Map<String, Path> files = new TreeMap<>();
+    if (Files.isDirectory(directory)) {
+      Path top = directory.toAbsolutePath().normalize();
+      int prefix = top.toUri().getRawPath().length();
+      // The dot follows a link to the directory.
+      try (Stream<Path> walk = Files.walk(top.resolve("."))) {
+        walk.filter(Files::isRegularFile)
+            .map(Path::normalize)
+            .forEach(file -> files.put(decoded(file.toUri().getRawPath().substring(prefix)), file));
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
+    }
+    files.keySet().removeIf(name -> name.startsWith(ASIDE));
+    return files;
+  }
+
+  /** A URI has the bytes of a name. The text of a path can lack some. */
+  private static String decoded(String raw) {
+    String name = raw.replace("+", "%2B");
+    String text = URLDecoder.decode(name, UTF_8);
+    String bytes = URLDecoder.decode(name, ISO_8859_1);
+    return new String(text.getBytes(UTF_8), ISO_8859_1).equals(bytes) ? text : bytes;
+  }
+
+  /** The files of the notes that were not removed, by their relative names. One for each id. */
+  static Map<String, Path> notes(Path directory) throws IOException {
+    Map<String, Path> files = files(directory);
+    files
+        .keySet()
+        .removeIf(name -> !isNote(name) || name.startsWith(ExportDirectory.REMOVED + "/"));
+    Map<String, String> newest = new HashMap<>();
+    // A power loss during a move can leave both names.
+    Comparator<String> age =
+        Comparator.comparingLong(name -> files.get(name).toFile().lastModified());
+    files.keySet().stream().sorted(age).forEach(name -> newest.put(noteId(name), name));
+    return newest.values().stream().collect(Collectors.toMap(name -> name, files::get));
+  }
+
+  /** The path under which Zeppelin lists this file. */
+  static String path(String file) {
+    return "/" + file.substring(0, Math.max(0, file.lastIndexOf('_')));
+  }
+
+  /** Names the notes that a plain Zeppelin lists under a substitute, one sentence for each. */
+  public static List<String> substitutes(Path directory) throws IOException {
+    Map<String, String> paths = paths(directory);
+    List<String> sentences = new ArrayList<>();
+    for (String file : new TreeMap<>(notes(directory)).keySet()) {
+      String real = paths.getOrDefault(noteId(file), path(file));
+      if (!real.equals(path(file))) {
+        sentences.add("A plain Zeppelin lists " + real + " as " + path(file));
+      }
+    }
+    return sentences;
+  }
+
+  static void writePaths(Path directory, Map<String, String> paths) throws IOException {
+    new DurableFiles().replace(directory.resolve(PATHS), json(new TreeMap<>(paths)));
+  }
+
+  /**
+   * Returns the real paths by note id. Leaves out notes that a Zeppelin has added or moved since
+   * the directory was written.
+   *
+   * @throws IOException if the file {@link #PATHS} is damaged
+   */
+  public static Map<String, String> paths(Path directory) throws IOException {
+    return paths(directory, Set.of());
+  }
+
+  /**
+   * @param written files that are known to have their first names, by whatever rules
+   */
+  static Map<String, String> paths(Path directory, Set<String> written) throws IOException {
+    Path file = directory.resolve(PATHS);
+    if (!Files.exists(file)) {
+      return Map.of();
+    }
+    Map<String, String> paths;
+    try {
+      paths =
+          new Gson()
+              .fromJson(Files.readString(file), new TypeToken<Map<String, String>>() {}.getType());
+    } catch (JsonParseException e) {
+      paths = null;
+    }
+    if (paths == null || paths.containsValue(null)) {
+      throw new IOException(
+          file + " is damaged. Move it away to use the names of the files as paths of the notes");
+    }
+    Set<String> files = files(directory).keySet();
+    Map<String, String> unmoved = new HashMap<>();
+    paths.forEach(
+        (noteId, path) -> {
+          if (Stream.of(FileNames.values())
+              .flatMap(all -> Stream.of(all.of(noteId, path, true), all.of(noteId, path, false)))
+              .anyMatch(files::contains)) {
+            unmoved.put(noteId, path);
+          }
+        });
+    for (String name : written) {
+      if (isNote(name) && files.contains(name) && paths.containsKey(noteId(name))) {
+        unmoved.put(noteId(name), paths.get(noteId(name)));
+      }
+    }
+    return unmoved;
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
+
+/** The notes of a running cluster, or those on the disk of a stopped server. */
+public interface NoteSource {
+
+  /** The metadata with everything that was committed before the call. */
+  MetadataView latest() throws IOException;
+
+  /** Reads a note, a revision or a list of revisions. The caller must not change the bytes. */
+  byte[] read(String noteId, SegmentPointer newest) throws IOException;
+
+  /** Returns whether a read has failed because no disk has a segment, so that waiting is futile. */
+  boolean isLost(IOException failure);
+
+  /** The segments of a note on this disk, also those that its pointer does not need. */
+  List<SegmentRef> segments(String noteId) throws IOException;
+
+  /** The directory with this server's plain copy. */
+  Optional<Path> plainCopy();
+
+  /** Returns true if a later attempt cannot give more. */
+  default boolean isStopped() {
+    return false;
+  }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import static org.junit.Assert.assertEquals;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.Test;
+
+/** Runs continue after the loss of their note's owner. */
+public class AbandonedRunsTest extends NoteServers {
+
+  @Test
+  public void theNextOwnerContinuesARun() throws Exception {
+    openAll();
+    running.add(NOTE);
+    nodes.get(0).crash();
+    await("one server has recovered the note", () -> recovered() == 1);
+    assertEquals(Set.of(), running);
+  }
+
+  @Test
+  public void oneServerContinuesARunInANoteThatNoBrowserShows() throws Exception {
+    browsers.get(0).say(NOTE, false, "open");
+    browsers.get(0).leave();
+    running.add(NOTE);
+    nodes.get(0).crash();
+    await("one server has recovered the note", () -> recovered() == 1);
+    assertEquals(Set.of(), running);
+  }
+
+  @Test
+  public void aNoteWithoutARunIsNotClaimedAfterTheLossOfItsOwner() throws Exception {
+    storage.put("other", List.of());
+    browsers.get(0).say(NOTE, false, "open");
+    browsers.get(0).say("other", false, "open");
+    browsers.get(0).leave();
+    running.add("other");
+    nodes.get(0).crash();
+    // The servers check both notes at the same time.
+    await("one server has recovered the other note", () -> recovered() == 1);
+    assertEquals(0, owners());
+  }
+
+  private int recovered() {
+    return servers.stream().mapToInt(s -> s.recovered.size()).sum();
+  }
+
+  private int owners() {
+    return (int) servers.subList(1, 3).stream().filter(s -> s.notes.owners().owns(NOTE)).count();
+  }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserTexts;
+import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
+import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.junit.After;
+import org.junit.Test;
+import org.mockito.Mockito;
+
+public class BrowserOutboxTest {
+
+  private static final String LARGE = "x".repeat(1_000_000);
+
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final ClusterService.Iface server = Mockito.mock(ClusterService.Iface.class);
+  private final List<String> received = new ArrayList<>();
+  private int refusals;
+  private int failures;
+  private int errors;
+  private int missingThreads;
+  private boolean gap;
+
+  @After
+  public void end() {
+    threads.shutdownNow();
+  }
+
+  private synchronized void receive(BrowserTexts texts) throws Exception {
+    if (failures > 0) {
+      failures--;
+      throw new UnavailableException("starting");
+    }
+    if (errors > 0) {
+      errors--;
+      throw new OutOfMemoryError("on purpose");
+    }
+    gap |= texts.isGap();
+    for (BrowserText text : texts.getTexts()) {
+      if (text.getText().equals(LARGE) || text.getText().equals("refused")) {
+        refusals++;
+        notifyAll();
+        throw new RefusedException("too large");
+      }
+      received.add(text.getNumber() + " " + text.getText());
+    }
+    notifyAll();
+  }
+
+  private synchronized void awaitReceived(int count) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    while (received.size() < count && end - System.nanoTime() > 0) {
+      wait(TimeUnit.SECONDS.toMillis(1));
+    }
+  }
+
+  private synchronized void awaitRefusals(int count) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    while (refusals < count && end - System.nanoTime() > 0) {
+      wait(TimeUnit.SECONDS.toMillis(1));
+    }
+  }
+
+  private void execute(Runnable work) {
+    if (missingThreads > 0) {
+      missingThreads--;
+      throw new OutOfMemoryError("unable to create native thread, on purpose");
+    }
+    threads.execute(work);
+  }
+
+  private BrowserOutbox outbox() throws Exception {
+    Peers peers = Mockito.mock(Peers.class);
+    Mockito.when(peers.callIdempotent(Mockito.any(), Mockito.anyLong(), Mockito.any()))
+        .then(call -> ((RpcCall<?>) call.getArgument(2)).call(server));
+    Mockito.when(
+            peers.callUntilAnswered(
+                Mockito.any(), Mockito.anyLong(), Mockito.any(), Mockito.any(), Mockito.any()))
+        .thenCallRealMethod();
+    Mockito.doAnswer(
+            call -> {
+              receive(call.getArgument(0));
+              return null;
+            })
+        .when(server)
+        .browserTexts(Mockito.any());
+    return new BrowserOutbox(
+        "target",
+        "self",
+        "life",
+        peers,
+        () -> true,
+        this::execute,
+        new NoteSettings(1_000, 1_000, 1_000, 1_000, 1, 1_000, Long.MAX_VALUE),
+        sentence -> "error: " + sentence);
+  }
+
+  @Test
+  public void aRefusedLargeMessageIsReplacedByAnError() throws Exception {
+    BrowserOutbox outbox = outbox();
+    outbox.add(new BrowserText(1, LARGE));
+    awaitReceived(1);
+    outbox.add(new BrowserText(1, "next"));
+    awaitReceived(2);
+    assertEquals(List.of("1 error: too large", "1 next"), received);
+    assertEquals(1, refusals);
+  }
+
+  @Test
+  public void theNextBatchReportsThatSmallMessagesWereRefused() throws Exception {
+    BrowserOutbox outbox = outbox();
+    outbox.add(new BrowserText(1, "refused"));
+    awaitRefusals(1);
+    outbox.add(new BrowserText(2, "next"));
+    awaitReceived(1);
+    assertEquals(List.of("2 next"), received);
+    assertTrue(gap);
+  }
+
+  @Test
+  public void deliveryIsRetriedWhileTheServerIsStarting() throws Exception {
+    failures = 2;
+    BrowserOutbox outbox = outbox();
+    outbox.add(new BrowserText(1, "a"));
+    outbox.add(new BrowserText(1, "b"));
+    awaitReceived(2);
+    assertEquals(List.of("1 a", "1 b"), received);
+  }
+
+  @Test
+  public void anErrorLosesOnlyTheMessagesOfItsBatch() throws Exception {
+    errors = 1;
+    BrowserOutbox outbox = outbox();
+    outbox.add(new BrowserText(1, "lost"));
+    missingThreads = 1;
+    outbox.add(new BrowserText(2, "lost"));
+    outbox.add(new BrowserText(3, "next"));
+    awaitReceived(1);
+    assertEquals("3 next", received.get(received.size() - 1));
+    assertTrue("the next batch reports the gap", gap);
+  }
+}

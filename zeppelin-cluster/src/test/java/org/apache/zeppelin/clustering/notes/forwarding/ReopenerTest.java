@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.LocalBrowser;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.junit.Before;
+import org.junit.Test;
+
+public class ReopenerTest {
+
+  private final ArrayDeque<Runnable> now = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+  private final List<Long> pauses = new ArrayList<>();
+  private final NoteOwners owners = mock(NoteOwners.class);
+  private final LocalNotes notes = mock(LocalNotes.class);
+  private final LocalBrowser browser = mock(LocalBrowser.class);
+  private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
+  private final Views views = new Views(visit -> {});
+  private final Reopener reopener =
+      new Reopener("me", () -> Optional.of(this.session), owners, notes, views, now::add, timer);
+  private String session = "session";
+  private long index;
+
+  @Before
+  public void look() throws Exception {
+    looksAt("note", "lost");
+    when(notes.listed("note")).thenReturn(true);
+    when(notes.viewers("note")).thenReturn(List.of());
+    when(owners.known("note")).thenReturn(Optional.empty());
+    doAnswer(
+            call -> {
+              later.add(call.getArgument(0));
+              pauses.add(call.getArgument(1));
+              return null;
+            })
+        .when(timer)
+        .schedule(any(Runnable.class), anyLong(), any());
+  }
+
+  private void looksAt(String noteId, String server) {
+    View view = views.of(browser);
+    view.looksAt(noteId, view.visit(server, session, noteId));
+  }
+
+  private void runAll() {
+    while (!now.isEmpty()) {
+      now.remove().run();
+    }
+  }
+
+  @Test
+  public void anUnreadableNoteIsRetriedWithLongerPauses() throws Exception {
+    when(owners.find(any(), anyBoolean()))
+        .thenAnswer(
+            call -> {
+              // The note is claimed, cannot be read, and is released.
+              reopener.moved("note", ++index);
+              reopener.moved("note", ++index);
+              throw new IOException("on purpose");
+            });
+    reopener.moved("note", ++index);
+    for (int attempt = 0; attempt < 12; attempt++) {
+      runAll();
+      assertEquals(1, later.size());
+      later.remove().run();
+    }
+    assertEquals(500, (long) pauses.get(0));
+    assertEquals(1_000, (long) pauses.get(1));
+    assertEquals(30_000, (long) pauses.get(11));
+  }
+
+  @Test
+  public void aChangeOfTheOwnerDuringAnAttemptIsHandledAtOnce() throws Exception {
+    when(owners.find(any(), anyBoolean()))
+        .thenAnswer(
+            call -> {
+              reopener.moved("note", ++index);
+              when(owners.known("note")).thenReturn(Optional.of("next"));
+              looksAt("note", "next");
+              return null;
+            });
+    reopener.moved("note", ++index);
+    runAll();
+    verify(browser).reopen("note");
+    assertTrue(later.isEmpty());
+    verify(notes).followed(2);
+  }
+
+  @Test
+  public void aNoteIsOpenedAgainAfterLostMessagesWhenLoginsCanBeChecked() {
+    assertRetried(() -> reopener.lost("lost"));
+  }
+
+  @Test
+  public void aDoubtfulNoteIsOpenedAgainWhenLoginsCanBeChecked() {
+    assertRetried(reopener::doubtful);
+  }
+
+  @Test
+  public void aDoubtfulNoteOfThisServerIsOpenedAgainWhenLoginsCanBeChecked() {
+    views.of(browser).looksHere();
+    when(owners.owned()).thenReturn(List.of("note"));
+    when(notes.viewers("note")).thenReturn(List.of(browser));
+    assertRetried(reopener::doubtful);
+  }
+
+  @Test
+  public void aNoteIsOpenedAgainInANewSessionWhenLoginsCanBeChecked() {
+    session = "next";
+    assertRetried(() -> reopener.onSessionOpened("next"));
+  }
+
+  @Test
+  public void aRetryForAnEndedSessionOpensNoNote() {
+    reopener.onSessionOpened("ended");
+    runAll();
+    verify(browser, never()).reopen(any());
+  }
+
+  @Test
+  public void aNoteThatThisServerTakesOverIsOpenedAgainWhenLoginsCanBeChecked() throws Exception {
+    views.of(browser).looksHere();
+    when(notes.viewers("note")).thenReturn(List.of(browser));
+    when(owners.find(any(), anyBoolean()))
+        .thenAnswer(
+            call -> {
+              when(owners.known("note")).thenReturn(Optional.of("me"));
+              when(owners.owns("note")).thenReturn(true);
+              return null;
+            });
+    assertRetried(() -> reopener.moved("note", ++index));
+  }
+
+  private void assertRetried(Runnable event) {
+    when(browser.reopen("note"))
+        .thenThrow(new MetadataException("Logins cannot be checked"))
+        .thenAnswer(
+            call -> {
+              looksAt("note", "next");
+              return true;
+            });
+    event.run();
+    runAll();
+    later.remove().run();
+    runAll();
+    verify(browser, times(2)).reopen("note");
+    assertTrue(later.isEmpty());
+  }
+
+  /** Every server receives the changes of all notes, including new and removed ones. */
+  @Test
+  public void theStorageIsNotSearchedForANoteThatNoBrowserShows() throws Exception {
+    when(notes.listed("new")).thenReturn(false);
+    reopener.moved("new", ++index);
+    runAll();
+    verify(notes, never()).exists(any());
+    assertTrue(later.isEmpty());
+  }
+
+  /** Zeppelin's page opens the home note as soon as the note that it shows is removed. */
+  @Test
+  public void aNoteThatIsOpenedWhileAnotherIsRemovedIsShown() throws Exception {
+    View view = views.of(browser);
+    Visit opens = view.visit("next", "session", "home");
+    when(notes.listed("note")).thenReturn(false);
+    reopener.moved("note", ++index);
+    runAll();
+    assertEquals(Optional.empty(), view.noteId());
+    assertTrue(view.looksAt("home", opens));
+  }
+
+  /** Otherwise, the user would see an error. */
+  @Test
+  public void aRemovedNoteIsNotOpenedWhileTheListIsBehind() throws Exception {
+    doAnswer(call -> when(notes.listed("note")).thenReturn(false)).when(notes).followed(index + 1);
+    reopener.moved("note", ++index);
+    runAll();
+    verify(browser, never()).reopen(any());
+    verify(owners, never()).find(any(), anyBoolean());
+    assertEquals(Optional.empty(), views.of(browser).noteId());
+  }
+
+  /** The user can open another note while the next owner still reads the first one. */
+  @Test
+  public void aBrowserThatHasOpenedAnotherNoteKeepsIt() throws Exception {
+    LocalBrowser local = mock(LocalBrowser.class);
+    when(notes.viewers("note")).thenReturn(List.of(local));
+    when(owners.find(any(), anyBoolean()))
+        .thenAnswer(
+            call -> {
+              looksAt("other", "next");
+              when(notes.viewers("note")).thenReturn(List.of());
+              return null;
+            });
+    reopener.moved("note", ++index);
+    runAll();
+    verify(browser, never()).reopen(any());
+    verify(local, never()).reopen(any());
+    assertTrue(later.isEmpty());
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.junit.Before;
+import org.junit.Test;
+
+/** A call has been forwarded to the owner, which then does not answer in time. */
+public class SlowOwnerTest {
+
+  private static final String OWNER = "b:6000";
+
+  private final OwnerCalls owners = mock(OwnerCalls.class);
+  private final Peers peers = mock(Peers.class);
+  private final RpcUnreachableException timeout = mock(RpcUnreachableException.class);
+  private final RestForwarder forwarder =
+      new RestForwarder(
+          owners, peers, new NoteSettings(1, 1, 1, 1, 1, 1, Long.MAX_VALUE), "release");
+
+  @Before
+  public void callIsPending() throws Exception {
+    RestAnswer pending = new RestAnswer(0, ByteBuffer.allocate(0)).setPending("id");
+    doReturn(Optional.of(new OwnerCalls.Answer<>(OWNER, pending)))
+        .when(owners)
+        .call(any(), anyBoolean(), any());
+  }
+
+  @Test
+  public void theAnswerIsAwaitedWhileTheOwnerHasASession() throws Exception {
+    RestAnswer answer = new RestAnswer(200, ByteBuffer.allocate(0));
+    when(peers.isListed(OWNER)).thenReturn(true);
+    when(peers.callIdempotent(eq(OWNER), anyLong(), any())).thenThrow(timeout).thenReturn(answer);
+    assertEquals(Optional.of(answer), forwarder.forward(new RestCall()));
+  }
+
+  @Test
+  public void theCallFailsWhenTheOwnerIsLost() throws Exception {
+    when(peers.callIdempotent(eq(OWNER), anyLong(), any())).thenThrow(timeout);
+    IOException error = assertThrows(IOException.class, () -> forwarder.forward(new RestCall()));
+    assertTrue(error.getMessage(), error.getMessage().contains(OWNER));
+  }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.forwarding;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
+import org.junit.Test;
+
+public class TextQueueTest {
+
+  private static BrowserText text(int number, int length) {
+    return new BrowserText(number, "x".repeat(length));
+  }
+
+  private static List<Long> numbers(List<BrowserText> batch) {
+    return batch.stream().map(BrowserText::getNumber).collect(Collectors.toList());
+  }
+
+  @Test
+  public void batchesKeepTheOrderAndTheLimit() {
+    TextQueue queue = new TextQueue(100, 10, 1);
+    for (int i = 0; i < 6; i++) {
+      queue.add(text(i, 4));
+    }
+    List<Long> numbers = new ArrayList<>();
+    for (List<BrowserText> batch = queue.takeBatch(); !batch.isEmpty(); batch = queue.takeBatch()) {
+      assertEquals(2, batch.size());
+      numbers.addAll(numbers(batch));
+      assertEquals(List.of(), queue.takeBatch());
+      queue.done(batch);
+    }
+    assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), numbers);
+  }
+
+  @Test
+  public void smallMessagesOvertakeTheLargeOnesOfOtherBrowsers() {
+    TextQueue queue = new TextQueue(100, 10, 1);
+    queue.add(text(1, 50));
+    List<BrowserText> large = queue.takeBatch();
+    queue.add(text(1, 1));
+    queue.add(text(2, 60));
+    queue.add(text(2, 2));
+    queue.add(text(3, 3));
+    List<BrowserText> small = queue.takeBatch();
+    assertEquals(List.of(1L), numbers(large));
+    assertEquals(List.of(3L), numbers(small));
+    queue.done(small);
+    assertEquals(List.of(), queue.takeBatch());
+    queue.done(large);
+    assertEquals(List.of(text(1, 1)), queue.takeBatch());
+    assertEquals(List.of(text(2, 60)), queue.takeBatch());
+  }
+
+  @Test
+  public void aFullQueueDropsAllMessagesAndReportsTheGapOnce() {
+    TextQueue queue = new TextQueue(3, 1_000, 1);
+    for (int i = 0; i < 4; i++) {
+      queue.add(text(i, 1));
+    }
+    assertTrue(queue.takeGap());
+    assertFalse(queue.takeGap());
+    assertEquals(List.of(text(3, 1)), queue.takeBatch());
+  }
+
+  /**
+   * Batches arrive in random order. Each browser gets its messages once and in order, except for
+   * those that a gap reports as lost.
+   */
+  @Test
+  public void eachBrowserGetsItsMessagesInOrder() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      Random random = new Random(seed);
+      int maxLarge = 1 + random.nextInt(3);
+      int maxWaiting = random.nextBoolean() ? 6 : 10_000;
+      TextQueue queue = new TextQueue(maxWaiting, 12, maxLarge);
+      List<List<BrowserText>> sent = new ArrayList<>();
+      Map<Long, Integer> added = new HashMap<>();
+      Map<Long, Integer> arrived = new HashMap<>();
+      boolean gap = false;
+      for (int step = 0; step < 2_000; step++) {
+        int choice = step < 200 ? random.nextInt(4) : 2 + random.nextInt(2);
+        if (choice < 2) {
+          long browser = random.nextInt(4);
+          int count = added.merge(browser, 1, Integer::sum);
+          String filling = "x".repeat(random.nextInt(4) == 0 ? 20 : random.nextInt(5));
+          queue.add(new BrowserText(browser, count + ":" + filling));
+        } else if (choice == 2) {
+          List<BrowserText> batch = queue.takeBatch();
+          if (!batch.isEmpty()) {
+            gap |= queue.takeGap();
+            sent.add(batch);
+          }
+        } else if (!sent.isEmpty()) {
+          List<BrowserText> batch = sent.remove(random.nextInt(sent.size()));
+          for (BrowserText text : batch) {
+            int count = Integer.parseInt(text.getText().split(":")[0]);
+            int before = arrived.getOrDefault(text.getNumber(), 0);
+            assertTrue("seed " + seed, gap ? count > before : count == before + 1);
+            arrived.put(text.getNumber(), count);
+          }
+          queue.done(batch);
+        }
+        assertTrue("seed " + seed, sent.size() <= maxLarge + 1);
+      }
+      assertEquals("seed " + seed, List.of(), sent);
+      if (!gap) {
+        assertEquals("seed " + seed, added, arrived);
+      }
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static org.junit.Assert.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests when scheduled backups are written, and into which directory. */
+public class BackupScheduleTest {
+
+  private static final long HOUR = Duration.ofHours(1).toMillis();
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final List<String> written = new ArrayList<>();
+  private long now = HOUR;
+  private boolean full;
+  private List<String> lacks = List.of();
+
+  private BackupSchedule schedule() {
+    return new BackupSchedule(
+        new BackupSchedule.Settings(folder.getRoot().toPath(), HOUR, 2),
+        () -> Optional.of("server"),
+        () -> now);
+  }
+
+  private List<String> write(Path directory) throws IOException {
+    written.add(directory.getFileName().toString());
+    new BackupManifest(full ? 0 : now, lacks, Map.of()).write(Files.createDirectories(directory));
+    if (full) {
+      throw new IOException("The disk is full");
+    }
+    return lacks;
+  }
+
+  private void runFor(BackupSchedule schedule, int hours) {
+    for (int half = 0; half < 2 * hours; half++) {
+      schedule.run(this::write);
+      now += HOUR / 2;
+    }
+  }
+
+  @Test
+  public void failingBackupsNeverReplaceTheLastGoodOne() {
+    BackupSchedule schedule = schedule();
+    runFor(schedule, 3);
+    full = true;
+    runFor(schedule, 2);
+    assertEquals(List.of("1", "2", "1", "2", "2", "2", "2"), written);
+    assertEquals(Optional.of(Duration.ofHours(3)), schedule.report("a").age(now));
+    assertEquals("The disk is full", schedule.report("a").failure());
+  }
+
+  @Test
+  public void aRestartKeepsTheAgeAndTheInterval() {
+    schedule().run(this::write);
+    now += HOUR / 2;
+    BackupSchedule restarted = schedule();
+    restarted.run(this::write);
+    assertEquals(List.of("1"), written);
+    assertEquals(Optional.of(Duration.ofMinutes(30)), restarted.report("a").age(now));
+  }
+
+  @Test
+  public void aRestartKeepsTheWarningAboutLostData() {
+    lacks = List.of("Note /plan");
+    schedule().run(this::write);
+    BackupSchedule restarted = schedule();
+    restarted.run(this::write);
+    assertEquals(List.of("1"), written);
+    assertEquals("The last backup lacks data: Note /plan", restarted.report("a").failure());
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+public class ExportDirectoryTest {
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private static void write(ExportDirectory files, String noteId) throws IOException {
+    files.open("store");
+    files.write(noteId, "/" + noteId, noteId.getBytes(StandardCharsets.UTF_8), 1_000);
+  }
+
+  @Test
+  public void aNoteKeepsItsTextIfAnotherServerWritesToTheSameDirectory() throws IOException {
+    Path directory = folder.getRoot().toPath().resolve("copy");
+    ExportDirectory other = new ExportDirectory(directory, 0);
+    other.open("store");
+    DurableFiles slow =
+        new DurableFiles() {
+          @Override
+          public void move(Path unfinished, Path file) throws IOException {
+            ExportDirectoryTest.write(other, "other");
+            super.move(unfinished, file);
+          }
+        };
+    write(new ExportDirectory(directory, 0, FileNames.PORTABLE, slow), "own");
+    assertEquals(Map.of("/own", "own", "/other", "other"), FakeNotes.plain(directory));
+  }
+
+  @Test
+  public void anUnfinishedFileOfACrashedServerIsDeleted() throws IOException {
+    Path directory = folder.getRoot().toPath().resolve("copy");
+    write(new ExportDirectory(directory, 0), "n");
+    Path unfinished = Files.createFile(directory.resolve(".unfinished-1"));
+    write(new ExportDirectory(directory, 0), "n");
+    assertFalse(Files.exists(unfinished));
+  }
+}

@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Pushes to a bare repository, and reads it with the program git. */
+public class GitMirrorTest {
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final FakeNotes notes = new FakeNotes();
+  private final NoteSource source = mock(NoteSource.class);
+  private final Map<SegmentPointer, byte[]> segments = new HashMap<>();
+  private final Map<String, ContentEntry> pointers = new HashMap<>();
+  private final Map<String, List<StoredRevision>> revisions = new HashMap<>();
+  private final List<String> reads = new ArrayList<>();
+  private Callable<?> afterFetch = () -> null;
+  private long nowMillis = 1_700_000_000_000L;
+  private Path remote;
+  private MirrorBranch branch;
+  private GitMirror mirror;
+
+  @Before
+  public void start() throws Exception {
+    remote = folder.newFolder().toPath();
+    git("init", "--bare", "-b", "notes");
+    when(source.latest())
+        .thenAnswer(
+            call -> {
+              afterFetch.call();
+              return notes.metadata.local();
+            });
+    when(source.read(any(), any()))
+        .thenAnswer(
+            call -> {
+              reads.add(call.getArgument(0));
+              return Optional.ofNullable(segments.get(call.<SegmentPointer>getArgument(1)))
+                  .orElseThrow(() -> new IOException("no copy"));
+            });
+    commit(Commands.open("a", "a:1"));
+    commit(Commands.open("b", "b:1"));
+    mirror = mirror(remote.toString(), Optional.empty());
+  }
+
+  private GitMirror mirror(String url, Optional<Path> password) throws IOException {
+    MirrorSettings settings =
+        new MirrorSettings(url, "notes", "ann", password, Optional.empty(), 1_000, 5_000);
+    branch = new MirrorBranch(settings, folder.newFolder().toPath(), 0);
+    return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
+  }
+
+  private void commit(Command command) {
+    assertEquals(ResultCode.OK, notes.metadata.commit(List.of(command)).join().getCode());
+  }
+
+  private SegmentPointer segment(byte[] content) {
+    SegmentPointer pointer = new SegmentPointer(1, ++nowMillis, 1, ByteBuffer.allocate(32));
+    segments.put(pointer, content);
+    return pointer;
+  }
+
+  private void save(String noteId, String path, String text) {
+    ContentEntry pointer = pointers.computeIfAbsent(noteId, any -> new ContentEntry());
+    pointer.setNote(segment(text.getBytes(UTF_8)));
+    notes.put(Keys.content(noteId), EntryValue.content(pointer.deepCopy()));
+    notes.move(noteId, path);
+  }
+
+  private void checkpoint(String noteId, String message, String author) {
+    ContentEntry pointer = pointers.get(noteId);
+    List<StoredRevision> list = revisions.computeIfAbsent(noteId, any -> new ArrayList<>());
+    String id = "r" + ++nowMillis;
+    list.add(new StoredRevision(id, message, nowMillis, pointer.getNote(), List.of()));
+    pointer.setRevisions(segment(Codec.encode(new StoredRevisions(list))));
+    notes.put(Keys.content(noteId), EntryValue.content(pointer.deepCopy()));
+    commit(GitMirror.author(id, author));
+  }
+
+  private String git(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("git", "-C", remote.toString()));
+    command.addAll(List.of("-c", "core.quotePath=false", "-c", "user.name=Eve"));
+    command.addAll(List.of("-c", "user.email=eve@example.org"));
+    command.addAll(List.of(arguments));
+    Process git = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(output, 0, git.waitFor());
+    return output.strip();
+  }
+
+  private String history() throws IOException, InterruptedException {
+    return git("log", "--reverse", "--format=%an: %s").replace("\n", "; ");
+  }
+
+  private void push() {
+    mirror.run("a");
+    assertEquals("", mirror.state().failure());
+  }
+
+  @Test
+  public void revisionsBecomeCommitsOfTheirAuthors() throws Exception {
+    save("A", "/Über/C++", "one");
+    checkpoint("A", "first\0", "ann@example.org");
+    save("B", "/.git", "b");
+    checkpoint("B", "second", "<bob>\nparent x");
+    save("A", "/Über/C++", "two");
+    push();
+    assertEquals(
+        "ann@example.org: first; bob  parent x: second; Zeppelin: Update notes", history());
+    assertEquals(
+        "(dot)git~4d0a4dff1f76_B.zpln\n.note-paths.json\nÜber/C(plus)(plus)~f1deb75fa21d_A.zpln",
+        git("ls-tree", "-r", "--name-only", "HEAD"));
+    assertTrue(git("show").contains("-one\n"));
+    assertTrue(git("show", "HEAD:.note-paths.json").contains("C++"));
+    git("fsck", "--strict");
+    assertEquals(List.of(), notes.metadata.local().list("lock/author/"));
+  }
+
+  @Test
+  public void movesAndRemovalsOnlyAddCommits() throws Exception {
+    save("A", "/old", "one");
+    save("B", "/gone", "b");
+    checkpoint("A", "first", "ann");
+    push();
+    String before = git("rev-parse", "HEAD");
+    save("A", "/team/new", "two");
+    notes.remove("B");
+    push();
+    assertEquals(".note-paths.json\nteam/new_A.zpln", git("ls-tree", "-r", "--name-only", "HEAD"));
+    assertEquals(before, git("rev-parse", "HEAD~2"));
+    assertTrue(git("log", "--follow", "--", "team/new_A.zpln").contains("first"));
+  }
+
+  @Test
+  public void onlyChangedNotesAreRead() throws Exception {
+    for (String noteId : List.of("A", "B", "C")) {
+      save(noteId, "/" + noteId, "text");
+      checkpoint(noteId, "first", "ann");
+    }
+    push();
+    String before = history();
+    reads.clear();
+    push();
+    assertEquals(before, history());
+    branch.pack();
+    save("B", "/B", "changed");
+    notes.move("C", "/D");
+    push();
+    assertEquals(List.of("B"), reads);
+    assertEquals("changed", git("show", "HEAD:B_B.zpln"));
+  }
+
+  @Test
+  public void anotherServerContinuesOnlyAfterTheSessionHasEnded() throws Exception {
+    save("A", "/a", "one");
+    checkpoint("A", "first", "ann");
+    push();
+    String before = history();
+    save("A", "/a", "two");
+    checkpoint("A", "second", "bob");
+    GitMirror other = mirror(remote.toString(), Optional.empty());
+    other.run("b");
+    assertEquals(before, history());
+    commit(Commands.expire("a"));
+    other.run("b");
+    assertEquals(before + "; bob: second", history());
+    save("A", "/a", "three");
+    mirror.run("a");
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
+  }
+
+  private void online(String... servers) {
+    for (String server : servers) {
+      String id = server + ":1";
+      ServerEntry entry = new ServerEntry(id, server, 2, 3, 4, ServerState.ONLINE, List.of(), "1");
+      notes.put(Keys.server(id), EntryValue.server(entry));
+    }
+  }
+
+  private GitMirror broken() throws IOException {
+    return mirror(remote.resolveSibling("missing").toString(), Optional.empty());
+  }
+
+  @Test
+  public void eachServerGetsItsTurnAfterAFailureAndOneThatCanPushKeepsTheTask() throws Exception {
+    commit(Commands.open("c", "c:1"));
+    online("a", "b", "c");
+    GitMirror first = broken();
+    GitMirror second = broken();
+    save("A", "/a", "one");
+    Path away = Files.move(remote, remote.resolveSibling("away"));
+    for (int failures = 3; failures <= 6; failures += 3) {
+      first.run("a");
+      second.run("b");
+      // Is earlier than the third server, but has just had its turn.
+      first.run("a");
+      mirror.run("c");
+      assertEquals(failures, mirror.state().failures());
+    }
+    Files.move(away, remote);
+    for (String text : List.of("two", "three")) {
+      save("A", "/a", text);
+      first.run("a");
+      second.run("b");
+      mirror.run("c");
+      assertEquals(text, git("show", "HEAD:a_A.zpln"));
+    }
+    first.run("a");
+    assertEquals(0, mirror.state().failures());
+  }
+
+  @Test
+  public void aServerTriesAgainIfNoOtherTakesTheTask() throws Exception {
+    online("a", "b");
+    Path away = Files.move(remote, remote.resolveSibling("away"));
+    mirror.run("a");
+    Files.move(away, remote);
+    mirror.run("a");
+    assertEquals(1, mirror.state().failures());
+    push();
+  }
+
+  @Test
+  public void aCommitOfSomebodyElseDuringARoundIsKept() throws Exception {
+    save("A", "/a", "one");
+    push();
+    save("A", "/a", "two");
+    checkpoint("A", "second", "bob");
+    afterFetch =
+        () -> git("update-ref", "HEAD", git("commit-tree", "HEAD:", "-p", "HEAD", "-m", "mine"));
+    mirror.run("a");
+    assertTrue(mirror.state().failure(), mirror.state().failure().contains("refused"));
+    afterFetch = () -> null;
+    push();
+    assertEquals("Zeppelin: Update notes; Eve: mine; bob: second", history());
+  }
+
+  @Test
+  public void failuresCountAndTheDelayGrowsUntilTheRemoteIsBack() throws Exception {
+    assertEquals(Optional.empty(), mirror.delay());
+    push();
+    Path away = Files.move(remote, remote.resolveSibling("away"));
+    nowMillis += 60_000;
+    mirror.run("a");
+    mirror.run("a");
+    assertEquals(2, mirror.state().failures());
+    assertEquals(Optional.of(Duration.ofMinutes(1)), mirror.delay());
+    Files.move(away, remote);
+    push();
+    assertEquals(0, mirror.state().failures());
+    assertEquals(Optional.of(Duration.ZERO), mirror.delay());
+  }
+
+  @Test
+  public void aBranchThatWasDeletedGetsAllRevisionsAgain() throws Exception {
+    save("A", "/a", "one");
+    checkpoint("A", "first", "ann");
+    push();
+    git("update-ref", "-d", "refs/heads/notes");
+    push();
+    assertEquals("Zeppelin: first; Zeppelin: Update notes", history());
+  }
+
+  @Test
+  public void anUnreadableNoteKeepsItsFileAndDelaysNoOther() throws Exception {
+    save("A", "/a", "one");
+    push();
+    save("A", "/a", "lost");
+    segments.clear();
+    save("B", "/b", "new");
+    mirror.run("a");
+    assertEquals("Note A cannot be read: no copy", mirror.state().failure());
+    assertEquals("one", git("show", "HEAD:a_A.zpln"));
+    assertEquals("new", git("show", "HEAD:b_B.zpln"));
+  }
+
+  @Test
+  public void thePasswordIsSentButNotReported() throws Exception {
+    String login = "Basic " + Base64.getEncoder().encodeToString("ann:s3cret".getBytes(UTF_8));
+    HttpServer http =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    http.createContext(
+        "/",
+        exchange -> {
+          byte[] answer =
+              "001e# service=git-upload-pack\n00000016ERR s3cret expired".getBytes(UTF_8);
+          boolean known = login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
+          exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=git");
+          exchange
+              .getResponseHeaders()
+              .add("Content-Type", "application/x-git-upload-pack-advertisement");
+          exchange.sendResponseHeaders(known ? 200 : 401, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    http.start();
+    try {
+      Path password = Files.writeString(folder.newFile().toPath(), "s3cret\n");
+      String url = "http://127.0.0.1:" + http.getAddress().getPort() + "/notes.git";
+      mirror(url, Optional.of(password)).run("a");
+    } finally {
+      http.stop(0);
+    }
+    String failure = mirror.state().failure();
+    assertTrue(failure, failure.contains("*** expired"));
+    assertFalse(failure, failure.contains("s3cret"));
+  }
+}
