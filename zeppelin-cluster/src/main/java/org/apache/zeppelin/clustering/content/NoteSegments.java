@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.content;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.segments.SegmentRef;
 public final class NoteSegments {
 
   private final Map<SegmentId, SegmentRef> needed = new HashMap<>();
+  private final Set<SegmentRef> read = new HashSet<>();
   private final Set<SegmentRef> missing;
   private final long index;
 
@@ -56,7 +58,7 @@ public final class NoteSegments {
     }
     missing =
         needed.values().stream()
-            .filter(segment -> older.apply(segment).isEmpty())
+            .filter(segment -> !read.contains(segment) && older.apply(segment).isEmpty())
             .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -68,6 +70,7 @@ public final class NoteSegments {
     }
     Optional<? extends Collection<SegmentRef>> named = older.apply(segment);
     known &= named.isPresent();
+    named.ifPresent(all -> read.add(segment));
     named.ifPresent(all -> all.forEach(one -> needed.put(one.id(), one)));
   }
 
