@@ -13,7 +13,8 @@ usage() {
 usage: dev/lint.sh
 
 Checks the files that commit $exempt does not have, committed or not, in the git checkout of the
-current directory. Run 'mvn -DskipTests package' first.
+current directory. A file that git recognises as moved from that commit is not checked. Run
+'mvn -DskipTests package' first.
 
   Checkstyle    Java files, tests included; dev/lint/checkstyle.xml has the rules
   Error Prone   Java files in src/main; its warnings count as errors
@@ -39,12 +40,17 @@ bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 quick=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
 tools=$root/dev/lint/target/classpath.txt
 
+exempt_files() {
+  git ls-tree -z -r --name-only "$exempt"
+  git diff -z --name-only --find-renames -l0 --diff-filter=R "$exempt" --
+}
+
 # Prints the new files, each followed by a zero byte.
 new_files() {
   LC_ALL=C comm -z -23 \
     <(git ls-files -z --cached --others --exclude-standard -- . ':(exclude,attr:linguist-generated=true)' |
       LC_ALL=C sort -z -u) \
-    <(git ls-tree -z -r --name-only "$exempt" | LC_ALL=C sort -z)
+    <(exempt_files | LC_ALL=C sort -z)
 }
 
 is_script() {

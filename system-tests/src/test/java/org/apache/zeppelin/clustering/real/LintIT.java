@@ -45,6 +45,11 @@ public class LintIT {
     write(
         "module/src/main/java/New.java",
         HEADER + "package some;\nclass New { private int count; }\n");
+    // This class has no Javadoc.
+    String old =
+        "zeppelin-cluster/src/test/java/org/apache/zeppelin/clustering/notes/ViewsTest.java";
+    assertEquals(0, run("git", "checkout", "59e6c84c", "--", old));
+    assertEquals(0, run("git", "mv", old, "module/src/test/java"));
 
     int status = run(ROOT.resolve("dev/lint.sh").toString());
     assertEquals(said, 1, status);
@@ -59,6 +64,7 @@ public class LintIT {
       assertTrue(expected + " is missing in " + said, said.contains(expected));
     }
     assertFalse(said, said.contains("demo.sh"));
+    assertFalse(said, said.contains("ViewsTest"));
   }
 
   private void write(String name, String text) throws IOException {
