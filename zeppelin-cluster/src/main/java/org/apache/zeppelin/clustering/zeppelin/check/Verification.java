@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.hooks.Hook;
 import org.apache.zeppelin.clustering.hooks.Hooks;
 import org.apache.zeppelin.clustering.hooks.Weaving;
 import org.apache.zeppelin.clustering.zeppelin.release.NamedMember;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 
 /**
@@ -128,7 +129,7 @@ public final class Verification {
         }
       }
     }
-    for (NamedMember named : release.namedMembers()) {
+    for (NamedMember named : Releases.namedMembers(release)) {
       ZeppelinMember member =
           named.isField()
               ? ZeppelinMember.field(named.type(), named.name(), "")

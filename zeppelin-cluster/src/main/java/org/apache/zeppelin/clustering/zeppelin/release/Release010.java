@@ -151,7 +151,7 @@ final class Release010 implements ZeppelinRelease {
 
   @Override
   public Note parse(NotebookRepo storage, String noteId, String json) throws IOException {
-    return NotesUntil011.parse(noteId, json);
+    return Note.fromJson(noteId, json);
   }
 
   @Override
@@ -170,11 +170,7 @@ final class Release010 implements ZeppelinRelease {
 
   @Override
   public Map<String, Object> cronData(Notebook notebook, String noteId) throws IOException {
-    Note note = notebook.getNote(noteId);
-    if (note == null) {
-      throw new IOException("There is no note " + noteId);
-    }
-    return Map.of("note", note);
+    return withNote(notebook, noteId, note -> Map.of("note", note));
   }
 
   @Override
@@ -208,29 +204,6 @@ final class Release010 implements ZeppelinRelease {
 
   @Override
   public List<NamedMember> namedMembers() {
-    return List.of(
-        ADD,
-        SAVE,
-        SERVICES,
-        NODE,
-        NOTE_OF_NODE,
-        NoteConnections.TABLE,
-        JobQueue.QUEUE,
-        UnlistedGroups.NEW,
-        IndexWrites.ID,
-        IndexWrites.DOCUMENT,
-        IndexWrites.WRITER,
-        SiteSettings.PROPERTIES,
-        TicketEntries.NEW,
-        ProcessServer.GROUP,
-        ProcessServer.POOL,
-        ProcessServer.MESSAGES,
-        ProcessServer.PARTS,
-        ProcessServer.JOBS,
-        ProcessServer.JOB_CONTEXT,
-        ProcessServer.CALLS,
-        ProcessServer.IDLE,
-        ProcessServer.CONNECTIONS,
-        ProcessServer.CLIENT);
+    return List.of(ADD, SAVE, SERVICES, NODE, NOTE_OF_NODE);
   }
 }

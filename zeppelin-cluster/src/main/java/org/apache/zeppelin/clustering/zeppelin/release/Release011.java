@@ -42,7 +42,7 @@ final class Release011 extends SinceRelease011 {
 
   @Override
   public Note parse(NotebookRepo storage, String noteId, String json) throws IOException {
-    return NotesUntil011.parse(noteId, json);
+    return Note.fromJson(noteId, json);
   }
 
   @Override
@@ -68,24 +68,6 @@ final class Release011 extends SinceRelease011 {
         SOCKET,
         INDEX_NOTE,
         REMOVE_FROM_INDEX,
-        INDEX_PARAGRAPH,
-        NoteConnections.TABLE,
-        JobQueue.QUEUE,
-        UnlistedGroups.NEW,
-        IndexWrites.ID,
-        IndexWrites.DOCUMENT,
-        IndexWrites.WRITER,
-        SiteSettings.PROPERTIES,
-        TicketEntries.NEW,
-        ProcessServer.GROUP,
-        ProcessServer.POOL,
-        ProcessServer.MESSAGES,
-        ProcessServer.PARTS,
-        ProcessServer.JOBS,
-        ProcessServer.JOB_CONTEXT,
-        ProcessServer.CALLS,
-        ProcessServer.IDLE,
-        ProcessServer.CONNECTIONS,
-        ProcessServer.CLIENT);
+        INDEX_PARAGRAPH);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -56,6 +57,32 @@ public final class Releases {
   /** The adapters of all release lines, oldest first. */
   public static List<ZeppelinRelease> all() {
     return List.of(new Release010(), new Release011(), new Release012(), new Release013());
+  }
+
+  /** The members that the module uses by reflection in a release: its own and the common ones. */
+  public static List<NamedMember> namedMembers(ZeppelinRelease release) {
+    List<NamedMember> members = new ArrayList<>(release.namedMembers());
+    members.addAll(
+        List.of(
+            NoteConnections.TABLE,
+            JobQueue.QUEUE,
+            UnlistedGroups.NEW,
+            IndexWrites.ID,
+            IndexWrites.DOCUMENT,
+            IndexWrites.WRITER,
+            SiteSettings.PROPERTIES,
+            TicketEntries.NEW,
+            ProcessServer.GROUP,
+            ProcessServer.POOL,
+            ProcessServer.MESSAGES,
+            ProcessServer.PARTS,
+            ProcessServer.JOBS,
+            ProcessServer.JOB_CONTEXT,
+            ProcessServer.CALLS,
+            ProcessServer.IDLE,
+            ProcessServer.CONNECTIONS,
+            ProcessServer.CLIENT));
+    return members;
   }
 
   private static int minor(String version) {

@@ -133,6 +133,6 @@ public interface ZeppelinRelease {
   /** The JAX-RS filter for the namespace of this line, javax or jakarta. */
   Class<?> restFilter();
 
-  /** The members of Zeppelin that this adapter uses by reflection. */
+  /** The members that this adapter uses by reflection, without those of all releases. */
   List<NamedMember> namedMembers();
 }
