@@ -41,7 +41,6 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessDirectory processes;
   private final ProcessMetrics metrics;
   private final PendingConf conf;
-  private final Placement placement;
   private final ManagedProcesses managed;
   private final ProcessManager manager;
   private final OlderProcesses older;
@@ -90,7 +89,6 @@ public final class InterpreterCluster implements AutoCloseable {
     KeyChanges changes = new KeyChanges();
     this.processes = new ProcessDirectory(metadata, peers, id);
     this.conf = new PendingConf(metadata, servers);
-    this.placement = placement;
 
     // Processes that this server manages.
     this.metrics = new ProcessMetrics(nanoTicker);
@@ -167,11 +165,8 @@ public final class InterpreterCluster implements AutoCloseable {
         new ProcessWatch(metadata, id, changes, manager, succession, managed, local.groups(), lost);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     OrphanSweep orphans = new OrphanSweep(metadata, servers, local, managed, closeMillis);
-    ProcessRenewal renewal =
-        new ProcessRenewal(metadata, servers, managed, manager, entries, succession);
     this.checks =
-        new ProcessChecks(
-            servers, manager, succession, renewal, retirement, claims, orphans, executor);
+        new ProcessChecks(servers, manager, succession, retirement, claims, orphans, executor);
   }
 
   /**
@@ -232,13 +227,7 @@ public final class InterpreterCluster implements AutoCloseable {
 
   /** The servers that could start the process now, the best first. Blocks, but does not wait. */
   public List<String> serversWithRoom(GroupRequest request) {
-    if (choice.isOverBudget(request)) {
-      return List.of();
-    }
-    Candidates candidates = new Candidates(servers);
-    return placement
-        .decide(candidates.request(request), candidates.present(request, Set.of()))
-        .servers();
+    return choice.withRoom(request);
   }
 
   /** Stops and moves processes at the request of an administrator. */

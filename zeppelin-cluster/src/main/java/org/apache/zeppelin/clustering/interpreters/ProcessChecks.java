@@ -24,7 +24,6 @@ final class ProcessChecks implements AutoCloseable {
   private final Servers servers;
   private final ProcessManager manager;
   private final ProcessSuccession succession;
-  private final ProcessRenewal renewal;
   private final ProcessRetirement retirement;
   private final StartClaims claims;
   private final OrphanSweep orphans;
@@ -38,7 +37,6 @@ final class ProcessChecks implements AutoCloseable {
       Servers servers,
       ProcessManager manager,
       ProcessSuccession succession,
-      ProcessRenewal renewal,
       ProcessRetirement retirement,
       StartClaims claims,
       OrphanSweep orphans,
@@ -46,7 +44,6 @@ final class ProcessChecks implements AutoCloseable {
     this.servers = servers;
     this.manager = manager;
     this.succession = succession;
-    this.renewal = renewal;
     this.retirement = retirement;
     this.claims = claims;
     this.orphans = orphans;
@@ -78,7 +75,7 @@ final class ProcessChecks implements AutoCloseable {
 
   private void sessionOpened(String session) {
     try {
-      renewal.keepUnder(session);
+      succession.keepUnder(session);
       succession.takeBackFormer(session);
     } catch (MetadataException e) {
       LOGGER.warn("Processes not moved to the new session of this server yet, retrying", e);

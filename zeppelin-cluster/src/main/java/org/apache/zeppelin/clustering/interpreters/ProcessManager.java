@@ -128,18 +128,16 @@ final class ProcessManager {
 
   /** Commits the address of the web page that the process serves, for all servers that use it. */
   void webUrl(ManagedProcess process, String url) throws StaleException {
-    process.change(
-        entry ->
-            changes.commitAsManager(
-                entry, e -> ProcessCommands.webUrl(e, url, servers.requireSession())));
+    change(process, e -> ProcessCommands.webUrl(e, url, servers.requireSession()));
   }
 
   /** Commits which interpreters are in the process, for a server that takes it over. */
   void sessions(ManagedProcess process, Map<String, Set<String>> sessions) throws StaleException {
-    process.change(
-        entry ->
-            changes.commitAsManager(
-                entry, e -> ProcessCommands.sessions(e, sessions, servers.requireSession())));
+    change(process, e -> ProcessCommands.sessions(e, sessions, servers.requireSession()));
+  }
+
+  void change(ManagedProcess process, Function<Entry, List<Command>> change) throws StaleException {
+    process.change(entry -> changes.commitAsManager(entry, change));
   }
 
   private void end(ManagedProcess process, String why) {
@@ -163,7 +161,7 @@ final class ProcessManager {
         why);
     boolean replaced = false;
     try {
-      process.change(entry -> changes.commitAsManager(entry, announcement));
+      change(process, announcement);
     } catch (StaleException | MetadataException e) {
       // Another server may own the entry, or there is no majority. The process must end anyway.
       replaced = e instanceof StaleException || !hasEntry(process);

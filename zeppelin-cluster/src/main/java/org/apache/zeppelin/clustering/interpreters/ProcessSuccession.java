@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Changes the managers of processes. Takes over processes from lost or drained servers, and
- * releases processes that other servers have taken over. Thread-safe.
+ * releases processes that other servers have taken over. Keeps this server the manager of its
+ * processes when it gets a new session. Thread-safe.
  */
 final class ProcessSuccession {
 
@@ -268,5 +269,54 @@ final class ProcessSuccession {
         }
       }
     }
+  }
+
+  /**
+   * Assigns the managed processes to the new session after the old one has ended.
+   *
+   * @throws MetadataException if the outcome is unknown; call this again then
+   */
+  void keepUnder(String session) {
+    for (ManagedProcess process : managed.all()) {
+      try {
+        keepUnder(session, process);
+      } catch (StaleException e) {
+        Optional<Entry> now = Blocking.await(metadata.get(process.entry().getKey()));
+        if (now.filter(entry -> isTakenOver(process, entry)).isPresent()) {
+          movedAway(process.interpreterGroupId(), now.get());
+        } else if (now.filter(entry -> isKept(process, entry)).isPresent()) {
+          // An earlier attempt timed out, but was applied.
+          process.refresh(now.get());
+          keepRefreshed(session, process);
+        } else {
+          manager.stop(process, "another server has changed its entry");
+        }
+      }
+    }
+  }
+
+  private void keepUnder(String session, ManagedProcess process) throws StaleException {
+    manager.change(process, now -> ProcessCommands.managedBy(now, servers.id(), session));
+  }
+
+  private void keepRefreshed(String session, ManagedProcess process) {
+    try {
+      keepUnder(session, process);
+    } catch (StaleException e) {
+      LOGGER.info("Process entry changed again group={}", process.interpreterGroupId(), e);
+    }
+  }
+
+  private boolean isKept(ManagedProcess process, Entry now) {
+    return now.getEpoch() == process.epoch()
+        && now.getValue().getProcess().getState() == ProcessState.RUNNING
+        && now.getValue().getProcess().getManager().equals(servers.id());
+  }
+
+  private boolean isTakenOver(ManagedProcess process, Entry now) {
+    ProcessEntry entry = now.getValue().getProcess();
+    return now.getEpoch() == process.epoch()
+        && entry.getState() == ProcessState.RUNNING
+        && !entry.getManager().equals(servers.id());
   }
 }

@@ -42,9 +42,13 @@ final class ServerChoice {
     this.waiting = waiting;
   }
 
-  /** See {@link Room#overBudget}. */
-  boolean isOverBudget(GroupRequest request) {
-    return room.overBudget(request).isPresent();
+  /** See {@link InterpreterCluster#serversWithRoom}. */
+  List<String> withRoom(GroupRequest request) {
+    return room.overBudget(request).isPresent()
+        ? List.of()
+        : placement
+            .decide(candidates.request(request), candidates.present(request, Set.of()))
+            .servers();
   }
 
   void use(Room value) {
