@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
@@ -58,7 +59,6 @@ public final class CronCoordinator implements AutoCloseable {
   private final LocalCron local;
   private final FiringClaims claims;
   private final SchedulePublisher schedules;
-  private final RetryingWriter retryingWriter;
   private final long waitMillis;
   private final Map<String, FiringQueue> notes = new ConcurrentHashMap<>();
   private final FiringQueue.Callbacks callbacks = new QueueCallbacks();
@@ -85,7 +85,6 @@ public final class CronCoordinator implements AutoCloseable {
     this.peers = peers;
     this.local = local;
     this.claims = new FiringClaims(metadata, servers, owners, local, retryingWriter);
-    this.retryingWriter = retryingWriter;
     this.schedules = new SchedulePublisher(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
     this.waitMillis = waitMillis;
     this.executor = DaemonThreads.pool("cluster-cron", DECIDING_THREADS);
@@ -223,13 +222,7 @@ public final class CronCoordinator implements AutoCloseable {
     @Override
     public void ask(String server, String noteId, long time) {
       try {
-        peers.callIdempotent(
-            server,
-            ASK_MILLIS,
-            client -> {
-              client.fire(noteId, time);
-              return null;
-            });
+        peers.callIdempotent(server, ASK_MILLIS, RpcCall.of(client -> client.fire(noteId, time)));
       } catch (TException e) {
         // The request is repeated later, to the server that owns the note then.
         LOGGER.debug("Request to decide a firing failed server={} note={}", server, noteId, e);

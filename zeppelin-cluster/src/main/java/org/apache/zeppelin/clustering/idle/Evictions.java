@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -108,10 +109,7 @@ public final class Evictions implements Room {
         peers.callIdempotent(
             process.manager(),
             callMillis,
-            client -> {
-              client.evictProcess(process.ref());
-              return null;
-            });
+            RpcCall.of(client -> client.evictProcess(process.ref())));
       }
     } catch (TException e) {
       LOGGER.info("Process not evicted process={}: {}", process, e.getMessage());

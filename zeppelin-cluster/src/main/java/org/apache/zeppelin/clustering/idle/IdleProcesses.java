@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.IdleCalls;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.CallFailure;
@@ -401,10 +402,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     peers.callOthers(
         servers.id(),
         ASK_MILLIS,
-        client -> {
-          client.releaseRuns(ref, stopping);
-          return null;
-        },
+        RpcCall.of(client -> client.releaseRuns(ref, stopping)),
         (server, e) -> LOGGER.debug("Runs not released server={} process={}", server, ref, e));
   }
 

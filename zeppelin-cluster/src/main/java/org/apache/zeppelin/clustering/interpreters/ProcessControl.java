@@ -8,6 +8,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
@@ -118,10 +119,7 @@ public final class ProcessControl {
         peers.call(
             process.manager(),
             2 * settings.callTimeoutMillis(),
-            client -> {
-              client.moveProcess(process.ref(), server);
-              return null;
-            });
+            RpcCall.of(client -> client.moveProcess(process.ref(), server)));
       }
     } catch (RefusedException | UnavailableException e) {
       throw new ServerChangeException(

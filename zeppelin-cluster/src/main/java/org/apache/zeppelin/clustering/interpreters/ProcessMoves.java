@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
@@ -138,10 +139,7 @@ final class ProcessMoves {
             peers.callIdempotent(
                 server,
                 settings.callTimeoutMillis(),
-                client -> {
-                  client.takeProcess(ref, version);
-                  return null;
-                }));
+                RpcCall.of(client -> client.takeProcess(ref, version))));
     LOGGER.info("Interpreter process handed over server={} process={}", server, ref);
   }
 

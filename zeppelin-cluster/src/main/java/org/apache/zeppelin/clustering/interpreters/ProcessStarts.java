@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterInterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.LaunchFailedException;
 import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
@@ -212,12 +213,7 @@ final class ProcessStarts {
     } catch (IOException e) {
       ProcessRef ref = RunningProcess.of(started).ref();
       peers.callIdempotent(
-          server,
-          settings.callTimeoutMillis(),
-          client -> {
-            client.stopProcess(ref);
-            return null;
-          });
+          server, settings.callTimeoutMillis(), RpcCall.of(client -> client.stopProcess(ref)));
       throw e;
     }
     return RunningProcess.of(started);

@@ -134,10 +134,7 @@ final class ProcessUse {
         process,
         () -> createInterpreterHere(param),
         settings.startTimeoutMillis(),
-        client -> {
-          client.createInterpreter(param);
-          return null;
-        });
+        RpcCall.of(client -> client.createInterpreter(param)));
   }
 
   /** Closes the session on any server. Does nothing if the group has no process. */
@@ -146,21 +143,11 @@ final class ProcessUse {
     if (process.isEmpty()) {
       return;
     }
+    ProcessRef ref = process.get().ref();
     ending(
         process.get(),
-        target -> {
-          if (target.manager().equals(servers.id())) {
-            closeSessionHere(target.ref(), sessionId);
-          } else {
-            peers.callIdempotent(
-                target.manager(),
-                settings.stopTimeoutMillis(),
-                client -> {
-                  client.closeSession(target.ref(), sessionId);
-                  return null;
-                });
-          }
-        });
+        () -> closeSessionHere(ref, sessionId),
+        client -> client.closeSession(ref, sessionId));
   }
 
   /** Stops the process of the group on any server. */
@@ -202,21 +189,7 @@ final class ProcessUse {
   }
 
   void stop(RunningProcess process) throws IOException {
-    ending(
-        process,
-        target -> {
-          if (target.manager().equals(servers.id())) {
-            stopHere(target.ref());
-          } else {
-            peers.callIdempotent(
-                target.manager(),
-                settings.stopTimeoutMillis(),
-                client -> {
-                  client.stopProcess(target.ref());
-                  return null;
-                });
-          }
-        });
+    ending(process, () -> stopHere(process.ref()), client -> client.stopProcess(process.ref()));
   }
 
   /**
@@ -227,19 +200,8 @@ final class ProcessUse {
   boolean end(RunningProcess process, String reason) throws IOException {
     return ending(
         process,
-        target -> {
-          if (target.manager().equals(servers.id())) {
-            endHere(target.ref(), reason);
-          } else {
-            peers.callIdempotent(
-                target.manager(),
-                settings.stopTimeoutMillis(),
-                client -> {
-                  client.endProcess(target.ref(), reason);
-                  return null;
-                });
-          }
-        });
+        () -> endHere(process.ref(), reason),
+        client -> client.endProcess(process.ref(), reason));
   }
 
   private Optional<RunningProcess> running(String interpreterGroupId) {
@@ -249,15 +211,16 @@ final class ProcessUse {
   }
 
   /** Runs the step at the manager. Returns false if the process had already ended. */
-  private boolean ending(RunningProcess process, End step) throws IOException {
+  private boolean ending(RunningProcess process, Step here, RpcCall.Action there)
+      throws IOException {
     RunningProcess target = process;
     try {
       try {
-        step.at(target);
+        callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
       } catch (UnavailableException e) {
         LOGGER.info("Manager does not answer process={}: {}", target, e.getMessage());
         target = finder.again(target);
-        step.at(target);
+        callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
       }
       return true;
     } catch (StaleException e) {
@@ -282,11 +245,7 @@ final class ProcessUse {
     try {
       while (true) {
         try {
-          if (target.manager().equals(servers.id())) {
-            here.run();
-          } else {
-            peers.callIdempotent(target.manager(), timeoutMillis, there);
-          }
+          callManager(target, here, timeoutMillis, there);
           return;
         } catch (StaleException e) {
           if (!finder.succeeded(target)) {
@@ -308,6 +267,16 @@ final class ProcessUse {
     }
   }
 
+  private void callManager(
+      RunningProcess process, Step here, long timeoutMillis, RpcCall<Void> there)
+      throws TException {
+    if (process.manager().equals(servers.id())) {
+      here.run();
+    } else {
+      peers.callIdempotent(process.manager(), timeoutMillis, there);
+    }
+  }
+
   private static IOException silent(RunningProcess process, TException cause) {
     return new IOException(
         "Server "
@@ -321,9 +290,5 @@ final class ProcessUse {
 
   interface Step {
     void run() throws TException;
-  }
-
-  private interface End {
-    void at(RunningProcess target) throws TException, IOException;
   }
 }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -57,10 +58,7 @@ final class ProcessVerifier {
         peers.callIdempotent(
             process.getManager(),
             callTimeoutMillis,
-            client -> {
-              client.checkProcess(ref);
-              return null;
-            });
+            RpcCall.of(client -> client.checkProcess(ref)));
       }
     } catch (StaleException e) {
       LOGGER.info(

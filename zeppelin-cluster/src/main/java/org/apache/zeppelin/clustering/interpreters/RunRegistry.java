@@ -8,6 +8,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RunParam;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -78,10 +79,7 @@ public final class RunRegistry {
           process,
           () -> startedHere(run),
           callTimeoutMillis,
-          client -> {
-            client.runStarted(run);
-            return null;
-          });
+          RpcCall.of(client -> client.runStarted(run)));
       started = true;
     } finally {
       if (!started) {
@@ -142,10 +140,7 @@ public final class RunRegistry {
     peers.callOthers(
         serverId,
         callTimeoutMillis,
-        client -> {
-          client.runStarted(run);
-          return null;
-        },
+        RpcCall.of(client -> client.runStarted(run)),
         (server, e) ->
             LOGGER.warn(
                 "Run not reported server={} runner={} paragraph={}",

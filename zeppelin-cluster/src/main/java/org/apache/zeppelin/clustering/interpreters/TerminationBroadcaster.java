@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.slf4j.Logger;
@@ -55,10 +56,7 @@ final class TerminationBroadcaster {
     peers.callOthers(
         serverId,
         timeoutMillis,
-        client -> {
-          client.forget(process, sessionId);
-          return null;
-        },
+        RpcCall.of(client -> client.forget(process, sessionId)),
         (server, e) ->
             LOGGER.warn(
                 "End of process or session not reported server={} group={} session={}",

@@ -14,4 +14,16 @@ public interface RpcCall<R> {
    * @throws TException exceptions of the IDL and of the transport
    */
   R call(ClusterService.Iface client) throws TException;
+
+  /** A call of a method that returns nothing. */
+  interface Action {
+    void call(ClusterService.Iface client) throws TException;
+  }
+
+  static RpcCall<Void> of(Action action) {
+    return client -> {
+      action.call(client);
+      return null;
+    };
+  }
 }
