@@ -94,6 +94,7 @@ final class MemberInterpreters implements AutoCloseable {
     ProcessIdentity identity = new ProcessIdentity();
     AttachedProcesses inPlace = new AttachedProcesses();
     Launches launches = new Launches();
+    ProcessLinks links = new ProcessLinks(manager, services.connector());
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups =
         new ZeppelinGroups(
@@ -112,7 +113,7 @@ final class MemberInterpreters implements AutoCloseable {
                 identity, this::releases, configured.interpreters().closeTimeoutMillis()),
             versions,
             launches,
-            new ProcessLinks(manager, services.connector()),
+            links,
             zeppelin::disconnect);
     this.cluster =
         new InterpreterCluster(
@@ -169,15 +170,7 @@ final class MemberInterpreters implements AutoCloseable {
             gateways.audit().log());
     this.provider =
         new InterpreterProcessProvider(
-            cluster,
-            manager,
-            groups,
-            inPlace,
-            gateways.paragraph(),
-            variables,
-            live,
-            zeppelin,
-            services.connector());
+            cluster, groups, inPlace, gateways.paragraph(), variables, live, zeppelin, links);
     this.unsent =
         new UnsentRuns(
             cluster,

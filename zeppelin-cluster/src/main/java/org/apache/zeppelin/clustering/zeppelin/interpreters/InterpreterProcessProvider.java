@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -24,7 +23,6 @@ import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterInfo;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
-import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
@@ -47,25 +45,26 @@ public final class InterpreterProcessProvider {
   private final CurrentParagraph paragraph;
   private final AngularVariables variables;
   private final LiveOutput output;
-  private final ProcessClients clients;
+  private final ProcessLinks links;
+  private final ZeppelinRelease zeppelin;
 
   public InterpreterProcessProvider(
       InterpreterCluster cluster,
-      InterpreterSettingManager settings,
       ZeppelinGroups groups,
       AttachedProcesses inPlace,
       CurrentParagraph paragraph,
       AngularVariables variables,
       LiveOutput output,
       ZeppelinRelease zeppelin,
-      Optional<ProcessConnector> connector) {
+      ProcessLinks links) {
     this.cluster = cluster;
     this.groups = groups;
     this.inPlace = inPlace;
     this.paragraph = paragraph;
     this.variables = variables;
     this.output = output;
-    this.clients = new ProcessClients(settings, zeppelin, connector);
+    this.links = links;
+    this.zeppelin = zeppelin;
   }
 
   /**
@@ -126,7 +125,9 @@ public final class InterpreterProcessProvider {
         return place.get().zeppelins();
       }
       AttachedProcesses.Place present =
-          inPlace.put(new AttachedProcesses.Place(process, clients.to(group, process, properties)));
+          inPlace.put(
+              new AttachedProcesses.Place(
+                  process, links.to(group, process, properties, zeppelin::disconnect)));
       // Read the URL after put(): the watch of the process reports only later changes to the group.
       cluster.processes().webUrlOf(present.process()).ifPresent(group::setWebUrl);
       return present.zeppelins();

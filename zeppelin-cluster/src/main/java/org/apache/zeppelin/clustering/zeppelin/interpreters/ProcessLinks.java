@@ -2,21 +2,27 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 
-/** Creates the objects through which this server manages processes that it did not start. */
+/** Creates the objects through which this server calls and manages interpreter processes. */
 @TouchesZeppelin("manage a process that this server did not start")
 public final class ProcessLinks {
 
   private static final int CONNECT_MILLIS = 10_000;
   private static final int CONNECTIONS = 10;
+  private static final String CONNECT_TIMEOUT = "zeppelin.interpreter.connect.timeout";
+  private static final String POOL_SIZE = "zeppelin.interpreter.connection.poolsize";
+  private static final int DEFAULT_CONNECT_TIMEOUT_MILLIS = 60_000;
+  private static final int DEFAULT_POOL_SIZE = 100;
 
   private final InterpreterSettingManager settings;
   private final Optional<ProcessConnector> connector;
@@ -69,5 +75,49 @@ public final class ProcessLinks {
         host,
         port,
         owned);
+  }
+
+  /**
+   * Returns Zeppelin's own object for a process that was started here, otherwise an {@link
+   * AttachedProcess}.
+   */
+  RemoteInterpreterProcess to(
+      ManagedInterpreterGroup group,
+      RunningProcess process,
+      Properties properties,
+      Consumer<RemoteInterpreterProcess> disconnect) {
+    RemoteInterpreterProcess own = group.getRemoteInterpreterProcess();
+    int poolSize = number(properties, POOL_SIZE, DEFAULT_POOL_SIZE);
+    Optional<ProcessCalls> calls =
+        ProcessCalls.to(
+            connector, process.interpreterGroupId(), process.host(), process.port(), poolSize);
+    // A process that an administrator started may be on another machine than its manager.
+    boolean distant =
+        calls.isPresent() && group.getInterpreterSetting().getOption().isExistingProcess();
+    if (own != null
+        && own.getPort() == process.port()
+        && !(own instanceof AttachedProcess)
+        && !distant) {
+      return own;
+    }
+    return new AttachedProcess(
+        calls,
+        process,
+        group.getInterpreterSetting().getName(),
+        number(properties, CONNECT_TIMEOUT, DEFAULT_CONNECT_TIMEOUT_MILLIS),
+        poolSize,
+        settings.getInterpreterEventServer().getHost(),
+        settings.getInterpreterEventServer().getPort(),
+        disconnect);
+  }
+
+  private static int number(Properties properties, String name, int otherwise) {
+    String value = properties.getProperty(name);
+    try {
+      return value == null ? otherwise : Integer.parseInt(value.trim());
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(
+          "Interpreter property " + name + " is not a number: " + value, e);
+    }
   }
 }

@@ -190,14 +190,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
 
   /** Has its own connection, because a call can wait for long. */
   private <R> R call(RunningProcess process, RemoteFunction<R, Client> function) {
-    String group = process.interpreterGroupId();
-    UnownedProcess link = links.to(group, group, process.host(), process.port(), false);
-    try {
-      return link.callRemoteFunction(function);
-    } finally {
-      disconnect.accept(link);
-      link.hangUp();
-    }
+    return links.call(process, function, disconnect);
   }
 
   /** See {@link FormerProcesses#backgroundWork}. */
