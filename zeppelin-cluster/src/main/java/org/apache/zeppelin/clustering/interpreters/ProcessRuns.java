@@ -19,29 +19,23 @@ public final class ProcessRuns {
   private static final String WHOLE_NOTE = "";
 
   private final int runsPerGroup;
-  private final Map<String, Group> groups;
+
+  /** The user of each run, by the ids of note and paragraph, in the process of each group. */
+  private final Map<String, Map<List<String>, String>> groups;
 
   ProcessRuns(int groups, int runsPerGroup) {
     this.runsPerGroup = runsPerGroup;
     this.groups = BoundedMap.lru(groups);
   }
 
-  /** Runs in the process of one group. */
-  private static final class Group {
-    private final Map<List<String>, String> userByRun;
-
-    private Group(int runs) {
-      userByRun = BoundedMap.lru(runs);
-    }
-  }
-
   synchronized void started(RunParam run) {
     String id = run.getProcess().getInterpreterGroupId();
-    Group group = groups.computeIfAbsent(id, any -> new Group(runsPerGroup));
+    Map<List<String>, String> userByRun =
+        groups.computeIfAbsent(id, any -> BoundedMap.lru(runsPerGroup));
     // Servers of older releases do not send the user.
     String user = run.isSetUserName() ? run.getUserName() : "";
-    group.userByRun.put(List.of(run.getNoteId(), run.getParagraphId()), user);
-    group.userByRun.put(List.of(run.getNoteId(), WHOLE_NOTE), user);
+    userByRun.put(List.of(run.getNoteId(), run.getParagraphId()), user);
+    userByRun.put(List.of(run.getNoteId(), WHOLE_NOTE), user);
   }
 
   /**
@@ -81,7 +75,6 @@ public final class ProcessRuns {
   }
 
   private Map<List<String>, String> runs(String interpreterGroupId) {
-    Group group = groups.get(interpreterGroupId);
-    return group == null ? Map.of() : group.userByRun;
+    return groups.getOrDefault(interpreterGroupId, Map.of());
   }
 }

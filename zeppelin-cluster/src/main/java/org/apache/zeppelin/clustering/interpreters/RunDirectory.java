@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,18 +14,18 @@ final class RunDirectory {
 
   private static final String WHOLE_NOTE = "";
 
-  private final Map<Run, String> serverByRun;
+  private final Map<List<String>, String> serverByRun;
 
   RunDirectory(int capacity) {
     this.serverByRun = BoundedMap.fifo(capacity);
   }
 
   synchronized void started(String noteId, String paragraphId, String server) {
-    latest(new Run(noteId, paragraphId), server);
-    latest(new Run(noteId, WHOLE_NOTE), server);
+    latest(List.of(noteId, paragraphId), server);
+    latest(List.of(noteId, WHOLE_NOTE), server);
   }
 
-  private void latest(Run run, String server) {
+  private void latest(List<String> run, String server) {
     serverByRun.remove(run);
     serverByRun.put(run, server);
   }
@@ -36,28 +36,6 @@ final class RunDirectory {
    * @param paragraphId empty for any paragraph of the note
    */
   synchronized Optional<String> serverOf(String noteId, String paragraphId) {
-    return Optional.ofNullable(serverByRun.get(new Run(noteId, paragraphId)));
-  }
-
-  private static final class Run {
-    private final String noteId;
-    private final String paragraphId;
-
-    Run(String noteId, String paragraphId) {
-      this.noteId = Objects.requireNonNull(noteId);
-      this.paragraphId = Objects.requireNonNull(paragraphId);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Run
-          && ((Run) other).noteId.equals(noteId)
-          && ((Run) other).paragraphId.equals(paragraphId);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(noteId, paragraphId);
-    }
+    return Optional.ofNullable(serverByRun.get(List.of(noteId, paragraphId)));
   }
 }

@@ -3,6 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The record of one run of a whole note. Immutable; no value is null. Times are milliseconds since
@@ -168,6 +169,13 @@ public final class Run {
   /** 1, or more if the run was started again from its top after the loss of a machine. */
   public int attempt() {
     return attempt;
+  }
+
+  /** The failed and missed runs since the last success. Both have the newest run first. */
+  public static Stream<Run> failures(List<Run> runs) {
+    return runs.stream()
+        .takeWhile(run -> run.outcome() != Outcome.SUCCEEDED)
+        .filter(run -> run.outcome() == Outcome.FAILED || run.outcome() == Outcome.MISSED);
   }
 
   @Override

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -122,8 +121,8 @@ final class RunEntries {
   /** The newest runs, and the failures that must still be reported. */
   private List<Run> shown(List<Run> runs) {
     Set<Run> staying = new HashSet<>();
-    failures(runs).limit(1).forEach(staying::add);
-    failures(runs)
+    Run.failures(runs).limit(1).forEach(staying::add);
+    Run.failures(runs)
         .filter(failure -> failure.trigger() == Run.Trigger.SCHEDULE)
         .limit(1)
         .forEach(staying::add);
@@ -187,13 +186,6 @@ final class RunEntries {
       }
     }
     return commands;
-  }
-
-  /** The failed and missed runs since the last success. Both have the newest run first. */
-  private static Stream<Run> failures(List<Run> runs) {
-    return runs.stream()
-        .takeWhile(run -> run.outcome() != Run.Outcome.SUCCEEDED)
-        .filter(run -> run.outcome() == Run.Outcome.FAILED || run.outcome() == Run.Outcome.MISSED);
   }
 
   /** Removes all entries of a note. Returns no commands if it has none. */

@@ -27,14 +27,9 @@ public final class Placement {
    * @throws IllegalArgumentException when there is no such policy
    */
   public Placement(PlacementSettings settings) {
-    this(settings, Policies.named(settings));
-  }
-
-  /** Uses the given policy. */
-  public Placement(PlacementSettings settings, PlacementPolicy policy) {
     this.settings = settings;
     this.rules = new PlacementRules(settings);
-    this.policy = policy;
+    this.policy = Policies.named(settings);
   }
 
   /**

@@ -38,10 +38,9 @@ public final class Policies {
    * @throws IllegalArgumentException when there is no such policy; the message names the setting
    */
   public static PlacementPolicy named(PlacementSettings settings) {
-    LoadScore score = new LoadScore(settings);
     Map<String, Function<PlacementRequest, Comparator<Candidate>>> policies = new TreeMap<>();
     Comparator<Candidate> leastLoaded =
-        Comparator.comparingDouble(server -> score.of(server) / server.weight());
+        Comparator.comparingDouble(server -> load(settings, server) / server.weight());
     policies.put(LEAST_LOADED, request -> leastLoaded);
     double most = settings.togetherThreshold();
     Predicate<Candidate> hasRoom = server -> server.cpu() <= most && server.memory() <= most;
@@ -58,7 +57,7 @@ public final class Policies {
     policies.put(
         SPREAD,
         request -> Comparator.comparingDouble(server -> server.processes() / server.weight()));
-    policies.put(PACK, request -> Comparator.comparingDouble(server -> -score.of(server)));
+    policies.put(PACK, request -> Comparator.comparingDouble(server -> -load(settings, server)));
     policies.put(
         LOCAL_FIRST,
         request ->
@@ -74,6 +73,13 @@ public final class Policies {
               + String.join(", ", policies.keySet()));
     }
     return (request, candidates) -> sorted(candidates, policy.apply(request));
+  }
+
+  /** The weighted sum of CPU usage, memory usage and processes per core. An idle server has 0. */
+  private static double load(PlacementSettings settings, Candidate server) {
+    return settings.cpuWeight() * server.cpuWithPending(settings.pendingCpuThousandths())
+        + settings.memoryWeight() * server.memoryWithPending(settings.pendingMemoryBytes())
+        + settings.processWeight() * server.processes() / server.cores();
   }
 
   private static List<Candidate> sorted(List<Candidate> candidates, Comparator<Candidate> order) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Run.Outcome;
 import org.apache.zeppelin.clustering.runs.Run.Trigger;
@@ -47,7 +46,7 @@ public final class RunCounts {
     return runs.schedules().stream()
         .flatMap(
             schedule ->
-                failures(runs.history(schedule.noteId()))
+                Run.failures(runs.history(schedule.noteId()))
                     .filter(run -> run.trigger() == Trigger.SCHEDULE)
                     .limit(1))
         .filter(run -> run.outcome() == outcome)
@@ -61,12 +60,6 @@ public final class RunCounts {
    * @param history the newest first
    */
   public static Optional<Run> failure(List<Run> history) {
-    return failures(history).findFirst();
-  }
-
-  private static Stream<Run> failures(List<Run> history) {
-    return history.stream()
-        .takeWhile(run -> run.outcome() != Outcome.SUCCEEDED)
-        .filter(run -> run.outcome() == Outcome.FAILED || run.outcome() == Outcome.MISSED);
+    return Run.failures(history).findFirst();
   }
 }

@@ -125,11 +125,6 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
             note -> note.isRunning() || note.haveRunningOrPendingParagraphs());
   }
 
-  /** The current data of the note that Zeppelin's job needs. */
-  private Map<String, Object> data(String noteId) throws IOException {
-    return zeppelin.cronData(notebook, noteId);
-  }
-
   @Override
   public boolean hasStarted(String noteId, long scheduledMillis) {
     return runs.coordinator().hasStarted(noteId, scheduledMillis);
@@ -191,7 +186,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public void missed(String noteId, long scheduledMillis) {
-    runs.missed(noteId, scheduledMillis);
+    runs.coordinator().missed(noteId, scheduledMillis);
   }
 
   /** The schedules of the notes that are not in the trash. */
@@ -221,7 +216,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   @Override
   public void schedule(String noteId, String cron) {
     try {
-      jobs.schedule(noteId, cron, cron == null ? Map.of() : data(noteId));
+      jobs.schedule(noteId, cron, cron == null ? Map.of() : zeppelin.cronData(notebook, noteId));
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Note not scheduled note={} cron=\"{}\"", noteId, cron, e);
     }

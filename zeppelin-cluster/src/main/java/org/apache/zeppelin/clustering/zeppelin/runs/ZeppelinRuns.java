@@ -311,11 +311,6 @@ public final class ZeppelinRuns implements LocalRuns {
         scheduled(noteId, dueMillis), Run.Outcome.SKIPPED, "The note was still running");
   }
 
-  /** Records a firing that no server has decided. Does not block. */
-  public void missed(String noteId, long dueMillis) {
-    coordinator.missed(noteId, dueMillis);
-  }
-
   /** The start time in the names of the warm processes for the run that is due at that time. */
   public String startTime(long dueMillis) {
     ZoneId zone = services.servers().scheduleZone().present().toZoneId();
