@@ -24,16 +24,6 @@ public final class RunningProcess {
       String manager,
       String managerSession,
       String host,
-      int port) {
-    this(interpreterGroupId, epoch, manager, managerSession, host, port, PropertyDiffs.none());
-  }
-
-  private RunningProcess(
-      String interpreterGroupId,
-      long epoch,
-      String manager,
-      String managerSession,
-      String host,
       int port,
       PropertyDiff properties) {
     this.properties = properties;

@@ -15,7 +15,7 @@ public final class PlacementTiming {
   /** Returns the duration of each decision in nanoseconds. */
   public static long[] nanos(Servers servers, int count) {
     Candidates candidates = new Candidates(servers);
-    Placement placement = new Placement(PlacementSettings.defaults());
+    Placement placement = new Placement(PlacementSettings.builder().build());
     GroupRequest request =
         new GroupRequest("new", "setting", "setting", "user", "note", Map.of(), Set.of());
     long[] nanos = new long[count];

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -371,7 +372,9 @@ public class RunCoordinatorTest {
   private List<Integer> attempts(Step.Kind kind, int allowedRestarts) throws Exception {
     restarts = allowedRestarts;
     everyResult = new Step(kind, "no result");
-    everyProcess = new RunningProcess(note, 5, "manager", "ended session", "localhost", 1);
+    everyProcess =
+        new RunningProcess(
+            note, 5, "manager", "ended session", "localhost", 1, PropertyDiffs.none());
     RunCoordinator owner = servers.get(0);
     run(new Paragraphs(2));
     TestNodes.await(
@@ -573,7 +576,8 @@ public class RunCoordinatorTest {
 
   @Test
   public void otherServersKnowTheProcessesOfARunUntilItEnds() throws Exception {
-    RunningProcess process = new RunningProcess(note, 5, "manager", "session", "localhost", 1);
+    RunningProcess process =
+        new RunningProcess(note, 5, "manager", "session", "localhost", 1, PropertyDiffs.none());
     RunCoordinator other = servers.get(1);
 
     abandonIn(process);

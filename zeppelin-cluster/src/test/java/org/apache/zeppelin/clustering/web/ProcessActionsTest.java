@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.interpreters.ProcessControl;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.junit.Before;
@@ -62,7 +63,10 @@ public class ProcessActionsTest {
 
   @Test
   public void aRestartSaysWhereTheNextProcessRuns() throws IOException {
-    Outcome done = restart(entry -> new RunningProcess(GROUP, 7, "b:1", "session", "host2", 1));
+    Outcome done =
+        restart(
+            entry ->
+                new RunningProcess(GROUP, 7, "b:1", "session", "host2", 1, PropertyDiffs.none()));
     assertEquals(200, done.status);
     assertTrue(done.message, done.message.endsWith("b:1 has started the next one"));
   }

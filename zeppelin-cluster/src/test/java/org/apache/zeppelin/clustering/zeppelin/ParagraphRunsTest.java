@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
@@ -42,7 +43,8 @@ public class ParagraphRunsTest {
       Map.of("own", "property", "isRecover", "true");
 
   private final RunningProcess process =
-      new RunningProcess("group", 1, "localhost:1", "session", "localhost", 2);
+      new RunningProcess(
+          "group", 1, "localhost:1", "session", "localhost", 2, PropertyDiffs.none());
   private final CurrentParagraph paragraph = new CurrentParagraph(() -> null);
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
   private final NoteOwners owners = member.openNotes().owners();

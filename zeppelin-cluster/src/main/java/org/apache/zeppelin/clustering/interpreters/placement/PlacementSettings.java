@@ -37,11 +37,6 @@ public final class PlacementSettings {
     this.pendingMemoryBytes = builder.pendingMemoryBytes;
   }
 
-  /** All settings at their defaults. */
-  public static PlacementSettings defaults() {
-    return builder().build();
-  }
-
   public static Builder builder() {
     return new Builder();
   }

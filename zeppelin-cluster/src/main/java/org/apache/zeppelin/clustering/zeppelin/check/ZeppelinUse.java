@@ -19,7 +19,10 @@ public final class ZeppelinUse {
 
   private final How how;
   private final String purpose;
+
+  /** False if some releases do not need the member. */
   private final boolean required;
+
   private final List<Form> forms;
 
   ZeppelinUse(How how, String purpose, boolean required, List<Form> forms) {
@@ -35,11 +38,6 @@ public final class ZeppelinUse {
 
   public String purpose() {
     return purpose;
-  }
-
-  /** Returns false if some releases do not need the member. */
-  public boolean required() {
-    return required;
   }
 
   /** The possible forms, at least one. */

@@ -74,10 +74,6 @@ final class ZeppelinProcess implements LocalProcess {
     this.existing = existing;
   }
 
-  RemoteInterpreterProcess zeppelins() {
-    return process;
-  }
-
   @Override
   public String host() {
     return process.getHost();

@@ -328,7 +328,7 @@ public class PlacementTest {
 
   @Test
   public void defaults() {
-    PlacementSettings settings = PlacementSettings.defaults();
+    PlacementSettings settings = PlacementSettings.builder().build();
     assertEquals("together", settings.policy());
     assertEquals(0.7, settings.togetherThreshold(), 0);
     assertEquals(0.9, settings.cpuThreshold(), 0);

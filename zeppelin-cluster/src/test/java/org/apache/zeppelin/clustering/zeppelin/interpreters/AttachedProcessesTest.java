@@ -6,6 +6,7 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertTrue;
 
 import java.util.Optional;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.junit.Test;
 
@@ -15,7 +16,14 @@ public class AttachedProcessesTest {
 
   private static AttachedProcesses.Place place(long epoch) {
     RunningProcess process =
-        new RunningProcess("sample-shared_process", epoch, "host1:1", "session", "localhost", 2);
+        new RunningProcess(
+            "sample-shared_process",
+            epoch,
+            "host1:1",
+            "session",
+            "localhost",
+            2,
+            PropertyDiffs.none());
     AttachedProcess attached =
         new AttachedProcess(
             Optional.empty(), process, "sample", 1_000, 1, "localhost", 3, disconnected -> {});

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.PendingConf;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -40,7 +41,7 @@ public class ConfParagraphsTest {
       new SessionConfInterpreter(new Properties(), "ann", "livy", setting);
   private final ConfParagraphs paragraphs = new ConfParagraphs(cluster);
   private final RunningProcess process =
-      new RunningProcess("livy", 1, "a:1", "session", "localhost", 2);
+      new RunningProcess("livy", 1, "a:1", "session", "localhost", 2, PropertyDiffs.none());
 
   @Before
   public void aGroupWithOneSession() throws Exception {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -48,7 +49,8 @@ public class UnsentRunsTest {
       };
 
   private static RunningProcess process(long epoch) {
-    return new RunningProcess(GROUP, epoch, "localhost:1", "session", "localhost", 2);
+    return new RunningProcess(
+        GROUP, epoch, "localhost:1", "session", "localhost", 2, PropertyDiffs.none());
   }
 
   @Before

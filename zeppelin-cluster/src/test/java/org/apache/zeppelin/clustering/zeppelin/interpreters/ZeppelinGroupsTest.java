@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.JobQueue;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -152,7 +153,7 @@ public class ZeppelinGroupsTest {
   }
 
   private static RunningProcess process(long epoch) {
-    return new RunningProcess(GROUP, epoch, "manager", "session", "host", 1);
+    return new RunningProcess(GROUP, epoch, "manager", "session", "host", 1, PropertyDiffs.none());
   }
 
   private void sessionOfAnn(RemoteInterpreter interpreter, OneByOne scheduler) {
