@@ -113,7 +113,7 @@ public final class Hooks {
         Hook.forPurpose("create an interpreter setting on every server")
             .in(manager)
             .method("createNewSetting")
-            .advice("SettingHooks$Create"));
+            .advice("SettingHooks$Change"));
     for (String change :
         List.of("setPropertyAndRestart", "remove", "addRepository", "removeRepository")) {
       hooks.add(

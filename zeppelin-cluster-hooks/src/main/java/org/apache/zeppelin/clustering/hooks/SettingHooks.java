@@ -70,18 +70,6 @@ final class SettingHooks {
       Cluster cluster = ClusterHooks.cluster();
       return cluster == null ? null : cluster.changeSettings(method, arguments);
     }
-  }
-
-  static final class Create {
-    private Create() {}
-
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static Object[] enter(
-        @Advice.Origin("#m") String method, @Advice.AllArguments Object[] arguments)
-        throws IOException, InterpreterException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.changeSettings(method, arguments);
-    }
 
     @Advice.OnMethodExit
     static void exit(
