@@ -57,6 +57,16 @@ public class ArchiveIT extends InstallScripts {
     assertTrue(said, said.contains("ZEPPELIN_HOME"));
   }
 
+/** Unlike in unit tests, Zeppelin's libraries are not on the class path of the command. */
+  @Test
+  public void itsCommandChecksARealZeppelin() throws Exception {
+    Path program = archive.resolve("bin/zeppelin-cluster");
+    String zeppelin = System.getProperty("cluster.zeppelin", System.getProperty("zeppelin.home"));
+    succeed(command(program, "verify", zeppelin));
+    String members = succeed(command(program, "members", zeppelin));
+    assertTrue(members, members.contains("LuceneSearch"));
+  }
+
   @Test
   public void itHasAllFilesOfTheHelmChart() throws Exception {
     succeed(command("diff", "-r", DEV.resolveSibling("conf/helm"), archive.resolve("conf/helm")));

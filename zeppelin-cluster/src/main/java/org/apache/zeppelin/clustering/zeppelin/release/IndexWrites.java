@@ -11,7 +11,6 @@ import org.apache.lucene.index.Term;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.SearchService;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin(IndexWrites.PURPOSE)
 public final class IndexWrites {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(IndexWrites.class);
+
 
   static final String PURPOSE = "commit several changes of the search index together";
 
@@ -81,7 +80,8 @@ public final class IndexWrites {
         writer.commit();
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Search index not committed", e);
+      // No static logger: the command "verify" reads the constants above, and has no SLF4J.
+ LoggerFactory.getLogger(IndexWrites.class).warn("Search index not committed", e);
     }
   }
 }
