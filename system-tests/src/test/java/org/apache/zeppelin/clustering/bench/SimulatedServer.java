@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
@@ -16,8 +17,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
-import org.apache.zeppelin.clustering.rpc.RpcLimits;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
+import org.apache.zeppelin.clustering.rpc.RpcSockets;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
@@ -31,7 +33,7 @@ import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 final class SimulatedServer implements AutoCloseable {
 
   private static final ServerSettings SERVER_SETTINGS =
-      new ServerSettings(1_000, 5_000, 10_000, 10_000);
+      new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
   private static final int PROBE_MILLIS = 1_000;
 
   /** The servers that have their own JVMs. */
@@ -56,7 +58,8 @@ final class SimulatedServer implements AutoCloseable {
                 .electionTimeoutMinMillis(600)
                 .electionTimeoutMaxMillis(1_200)
                 .maxVoters(VOTERS)
-                .build());
+                .build(),
+            Optional.empty());
     metadata = metadataServer.metadata();
     leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(PROBE_MILLIS));
     servers =
@@ -68,7 +71,10 @@ final class SimulatedServer implements AutoCloseable {
         new RpcServer(
             new InetSocketAddress("localhost", servicePort),
             new DeferredService(id),
-            RpcLimits.defaults());
+            TestLimits.SERVER,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
   }
 
   void start() throws IOException {

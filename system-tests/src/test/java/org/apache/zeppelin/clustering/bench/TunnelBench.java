@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
-import org.apache.zeppelin.clustering.rpc.RpcLimits;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
 import org.apache.zeppelin.clustering.rpc.RpcSockets;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.rpc.Tunnel;
 import org.apache.zeppelin.clustering.rpc.TunnelClients;
 import org.apache.zeppelin.clustering.rpc.TunnelRequest;
@@ -108,7 +108,7 @@ public final class TunnelBench {
     return new RpcServer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         new DeferredService("bench"),
-        RpcLimits.defaults(),
+        TestLimits.SERVER,
         sockets(tls),
         System::nanoTime,
         Optional.of(new TunnelServer(request -> address, 1_000, TIMEOUT_MILLIS)));

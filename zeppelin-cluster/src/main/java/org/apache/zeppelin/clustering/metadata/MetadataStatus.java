@@ -19,15 +19,6 @@ public final class MetadataStatus {
       long term,
       boolean leading,
       Membership members,
-      List<String> missing) {
-    this(leader, term, leading, members, missing, List.of());
-  }
-
-  public MetadataStatus(
-      Optional<String> leader,
-      long term,
-      boolean leading,
-      Membership members,
       List<String> missing,
       List<String> foreign) {
     this.foreign = List.copyOf(foreign);

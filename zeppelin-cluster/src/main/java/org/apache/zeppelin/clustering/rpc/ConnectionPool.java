@@ -150,11 +150,6 @@ final class ConnectionPool {
     }
   }
 
-  /** Number of open connections; for tests. */
-  synchronized int size() {
-    return all.size();
-  }
-
   /** Cuts connections whose other end has accepted no byte of a request for this time. */
   void cutStuck(long patienceNanos) {
     long now = nanoTicker.getAsLong();

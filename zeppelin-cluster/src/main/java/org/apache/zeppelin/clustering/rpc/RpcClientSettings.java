@@ -39,16 +39,6 @@ public final class RpcClientSettings {
     this.maxCallBytes = RpcLimits.positive("maxCallBytes", maxCallBytes);
   }
 
-  /**
-   * Connect timeout 2 s; half of the connections that {@link RpcLimits#defaults} allows; 8 idle
-   * connections per server, kept for 30 s and checked after 50 ms; strings up to 1 GiB.
-   */
-  public static RpcClientSettings defaults() {
-    RpcLimits limits = RpcLimits.defaults();
-    return new RpcClientSettings(
-        2_000, limits.maxConnections() / 2, 8, 30_000, 50, limits.maxCallBytes());
-  }
-
   public int connectTimeoutMillis() {
     return connectTimeoutMillis;
   }

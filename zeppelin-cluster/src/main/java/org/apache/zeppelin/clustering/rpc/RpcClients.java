@@ -28,10 +28,6 @@ public final class RpcClients implements AutoCloseable {
   private final ScheduledExecutorService checks =
       DaemonThreads.scheduler("cluster-rpc-client-checks");
 
-  public RpcClients(RpcClientSettings settings) {
-    this(settings, RpcSockets.plain(), System::nanoTime);
-  }
-
   /**
    * @param nanoTicker monotonic clock in nanoseconds
    */

@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.rpc;
 /** Limits and timeouts of the service port. Immutable. */
 public final class RpcLimits {
 
-  private static final int DEFAULT_MAX_CALL_BYTES = 1024 * 1024 * 1024;
-
   private final int maxCallBytes;
   private final int maxContainerElements;
   private final int idleTimeoutMillis;
@@ -33,13 +31,6 @@ public final class RpcLimits {
     this.idleTimeoutMillis = positive("idleTimeoutMillis", idleTimeoutMillis);
     this.readTimeoutMillis = positive("readTimeoutMillis", readTimeoutMillis);
     this.maxConnections = positive("maxConnections", maxConnections);
-  }
-
-  /**
-   * Strings up to 1 GiB; 100,000 elements; timeouts of 60 s idle and 10 s reading; 256 connections.
-   */
-  public static RpcLimits defaults() {
-    return new RpcLimits(DEFAULT_MAX_CALL_BYTES, 100_000, 60_000, 10_000, 256);
   }
 
   static int positive(String name, int value) {

@@ -43,25 +43,10 @@ public final class RpcServer implements AutoCloseable {
   private ScheduledExecutorService checks;
   private Thread acceptThread;
 
-  public RpcServer(InetSocketAddress address, ClusterService.Iface handler, RpcLimits limits) {
-    this(address, handler, limits, RpcSockets.plain(), System::nanoTime);
-  }
-
   /**
    * @param address address to listen on; port 0 selects a free port
    * @param handler called from many threads at once
    * @param nanoTicker monotonic clock in nanoseconds
-   */
-  public RpcServer(
-      InetSocketAddress address,
-      ClusterService.Iface handler,
-      RpcLimits limits,
-      RpcSockets sockets,
-      LongSupplier nanoTicker) {
-    this(address, handler, limits, sockets, nanoTicker, Optional.empty());
-  }
-
-  /**
    * @param tunnels forwards connections to interpreter processes; if empty, there are none
    */
   public RpcServer(

@@ -19,10 +19,6 @@ public final class RpcSockets {
   private final Handshake handshake;
   private final CallIdentity identity;
 
-  private RpcSockets(SocketFactory clients, Handshake handshake) {
-    this(clients, handshake, CallIdentity.NONE);
-  }
-
   private RpcSockets(SocketFactory clients, Handshake handshake, CallIdentity identity) {
     this.identity = identity;
     this.clients = Objects.requireNonNull(clients, "clients");
@@ -38,7 +34,7 @@ public final class RpcSockets {
    * @param clients creates unconnected sockets
    */
   static RpcSockets plain(SocketFactory clients) {
-    return new RpcSockets(clients, Handshake.NONE);
+    return new RpcSockets(clients, Handshake.NONE, CallIdentity.NONE);
   }
 
   /**
@@ -52,7 +48,8 @@ public final class RpcSockets {
   }
 
   static RpcSockets tls(Supplier<SSLContext> contexts, Predicate<X509Certificate> admitted) {
-    return new RpcSockets(SocketFactory.getDefault(), new TlsHandshake(contexts, admitted));
+    return new RpcSockets(
+        SocketFactory.getDefault(), new TlsHandshake(contexts, admitted), CallIdentity.NONE);
   }
 
   /**

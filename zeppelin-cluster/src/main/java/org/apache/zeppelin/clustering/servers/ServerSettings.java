@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.metadata.Format;
 
 /** Interval of heartbeats and timeout of sessions. Must be the same on every server. Immutable. */
 public final class ServerSettings {
@@ -30,24 +29,9 @@ public final class ServerSettings {
    * @param loadWindowMillis time over which CPU and memory use are averaged; at least one heartbeat
    *     interval
    * @param requestTimeoutMillis timeout for closing this server's session
-   * @throws IllegalArgumentException if a value is invalid; the message names the setting
-   */
-  public ServerSettings(
-      long heartbeatIntervalMillis,
-      long sessionTimeoutMillis,
-      long loadWindowMillis,
-      long requestTimeoutMillis) {
-    this(
-        heartbeatIntervalMillis,
-        sessionTimeoutMillis,
-        loadWindowMillis,
-        requestTimeoutMillis,
-        Format.UNDERSTOOD);
-  }
-
-  /**
    * @param format the highest format of the metadata to which this server agrees. It can be lower
    *     than the one that this release supports
+   * @throws IllegalArgumentException if a value is invalid; the message names the setting
    */
   public ServerSettings(
       long heartbeatIntervalMillis,
@@ -80,11 +64,6 @@ public final class ServerSettings {
     this.loadWindowMillis = loadWindowMillis;
     this.requestTimeoutMillis = requestTimeoutMillis;
     this.format = format;
-  }
-
-  /** Heartbeats every 1 s, session timeout 5 s, loads averaged over 10 s, request timeout 5 s. */
-  public static ServerSettings defaults() {
-    return new ServerSettings(1_000, 5_000, 10_000, 5_000);
   }
 
   private static void require(boolean right, String setting, long value, String rule) {

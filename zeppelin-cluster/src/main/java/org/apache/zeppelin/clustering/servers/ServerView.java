@@ -56,11 +56,6 @@ public final class ServerView {
     return colon < 0 ? id.length() : colon;
   }
 
-  /** Port of the cluster service; 0 if offline. */
-  public int servicePort() {
-    return entry.map(ServerEntry::getServicePort).orElse(0);
-  }
-
   /** Port of the web UI and REST; 0 if offline. */
   public int webPort() {
     return entry.map(ServerEntry::getWebPort).orElse(0);

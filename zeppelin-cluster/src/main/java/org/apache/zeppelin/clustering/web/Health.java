@@ -23,12 +23,11 @@ final class Health {
 
   private Health() {}
 
-  /** Returns at least one statement, the most urgent first. */
-  static List<Statement> of(HealthInput cluster) {
-    return of(cluster, List.of());
-  }
-
-  /** Like {@link #of(HealthInput)}, with the statements of {@link InstallHealth}. */
+  /**
+   * Returns at least one statement, the most urgent first.
+   *
+   * @param installation the statements of {@link InstallHealth}
+   */
   static List<Statement> of(HealthInput cluster, List<Statement> installation) {
     if (!cluster.majority) {
       // Everything else is out of date.

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -84,7 +85,7 @@ public class IdleProcessesTest {
             cluster,
             local,
             settings,
-            ServerSettings.defaults(),
+            new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD),
             nanos::get);
   }
 
@@ -199,7 +200,7 @@ public class IdleProcessesTest {
             cluster,
             local,
             settings,
-            ServerSettings.defaults(),
+            new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD),
             nanos::get);
     idle.close();
     assertFalse(idle.keep("group", "bob"::equals));

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
@@ -79,7 +80,9 @@ public class RemovedServerTest extends ProcessServers {
   }
 
   private long online() {
-    return nodes.get(0).servers.list().stream().filter(s -> s.servicePort() != 0).count();
+    return nodes.get(0).servers.list().stream()
+        .filter(s -> s.state() != ServerState.OFFLINE)
+        .count();
   }
 
   @Test

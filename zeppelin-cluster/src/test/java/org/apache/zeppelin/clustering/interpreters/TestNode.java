@@ -4,11 +4,13 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
@@ -16,11 +18,11 @@ import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
-import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
-import org.apache.zeppelin.clustering.rpc.RpcLimits;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
+import org.apache.zeppelin.clustering.rpc.RpcSockets;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ResourceSampler;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
@@ -36,7 +38,7 @@ public final class TestNode {
   static final String RELEASE = "test";
 
   private static final ServerSettings SERVER_SETTINGS =
-      new ServerSettings(200, 2_000, 2_000, 5_000);
+      new ServerSettings(200, 2_000, 2_000, 5_000, Format.UNDERSTOOD);
 
   public final String id;
   final MetadataServer metadataServer;
@@ -78,7 +80,8 @@ public final class TestNode {
                 .storageDir(dir)
                 .clusterName("test")
                 .requestTimeoutMillis(5_000)
-                .build());
+                .build(),
+            Optional.empty());
     this.metadata = metadataServer.metadata();
     this.leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(500));
     this.servers =
@@ -88,7 +91,7 @@ public final class TestNode {
             SERVER_SETTINGS,
             new ResourceSampler(),
             this::nanoTime);
-    this.clients = new RpcClients(RpcClientSettings.defaults());
+    this.clients = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
     this.cluster =
         new InterpreterCluster(
             metadata,
@@ -105,7 +108,12 @@ public final class TestNode {
     this.service = new DeferredService(id);
     this.rpc =
         new RpcServer(
-            new InetSocketAddress("localhost", servicePort), service, RpcLimits.defaults());
+            new InetSocketAddress("localhost", servicePort),
+            service,
+            TestLimits.SERVER,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
   }
 
   /** Sets the handler of calls about notes. Call before {@link #start}. */

@@ -188,7 +188,8 @@ public class TimedOutCommitsTest {
   }
 
   private static MetadataStatus status(boolean leading) {
-    return new MetadataStatus(Optional.empty(), 1, leading, mock(Membership.class), List.of());
+    return new MetadataStatus(
+        Optional.empty(), 1, leading, mock(Membership.class), List.of(), List.of());
   }
 
   private String managerNow() {

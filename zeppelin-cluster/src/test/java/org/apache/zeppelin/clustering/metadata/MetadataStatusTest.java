@@ -13,7 +13,8 @@ public class MetadataStatusTest {
       Membership.of(List.of("a:1", "b:1", "c:1", "d:1", "e:1"), List.of("f:1"));
 
   private static void check(boolean majority, int tolerated, Membership members, String... gone) {
-    MetadataStatus status = new MetadataStatus(Optional.empty(), 1, false, members, List.of(gone));
+    MetadataStatus status =
+        new MetadataStatus(Optional.empty(), 1, false, members, List.of(gone), List.of());
     assertEquals(majority, status.majority());
     assertEquals(tolerated, status.toleratedFailures());
   }

@@ -55,7 +55,8 @@ public class SharedDirectoryCheckTest {
     Membership members = Membership.of(List.of("a:1", "b:1"), List.of());
     when(metadata.serverId()).thenReturn("a:1");
     when(metadata.status())
-        .thenReturn(new MetadataStatus(Optional.of("b:1"), 1, false, members, List.of()));
+        .thenReturn(
+            new MetadataStatus(Optional.of("b:1"), 1, false, members, List.of(), List.of()));
     when(metadata.local().sessions()).thenReturn(List.of(new Session("s", "b:1", 1, 1)));
     when(metadata.commit(any())).thenReturn(CompletableFuture.completedFuture(new Result()));
   }

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
@@ -25,7 +26,7 @@ public class CallIdentityTest {
 
   private static void call(ClusterIdentity identity, int port) throws TException {
     try (RpcClients clients =
-        new RpcClients(RpcClientSettings.defaults(), sockets(identity), System::nanoTime)) {
+        new RpcClients(TestLimits.CLIENT, sockets(identity), System::nanoTime)) {
       for (int onOneConnection = 0; onOneConnection < 2; onOneConnection++) {
         clients.call(
             LOOPBACK,
@@ -48,7 +49,8 @@ public class CallIdentityTest {
             service.handler(),
             new RpcLimits(64 * 1024, 1000, 600_000, 60_000, 16),
             sockets(OURS),
-            System::nanoTime)) {
+            System::nanoTime,
+            Optional.empty())) {
       server.start();
       for (ClusterIdentity other :
           List.of(ClusterIdentity.NEW.completed(2), ClusterIdentity.NONE)) {

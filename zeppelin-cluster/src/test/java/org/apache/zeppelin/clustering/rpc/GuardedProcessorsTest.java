@@ -40,7 +40,7 @@ public class GuardedProcessorsTest {
         GuardedProcessors processors =
             new GuardedProcessors(
                 broken,
-                RpcLimits.defaults(),
+                TestLimits.SERVER,
                 Handshake.NONE,
                 new BadConnections(System::nanoTime),
                 Optional.empty());

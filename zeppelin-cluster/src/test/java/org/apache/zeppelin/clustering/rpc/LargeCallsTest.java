@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,8 @@ public class LargeCallsTest {
 
   private final AtomicInteger calls = new AtomicInteger();
   private final List<AutoCloseable> toClose = new ArrayList<>();
-  private final RpcClients clients = new RpcClients(RpcClientSettings.defaults());
+  private final RpcClients clients =
+      new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
   private RpcServer server;
 
   /** Returns the argument of each call. */
@@ -58,7 +60,14 @@ public class LargeCallsTest {
 
   @Before
   public void start() throws IOException {
-    server = new RpcServer(new InetSocketAddress(LOOPBACK, 0), echo(), LIMITS);
+    server =
+        new RpcServer(
+            new InetSocketAddress(LOOPBACK, 0),
+            echo(),
+            LIMITS,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
     server.start();
   }
 
@@ -102,7 +111,11 @@ public class LargeCallsTest {
 
   @Test
   public void theRefusalOfATooLargeAnswerNamesTheSetting() throws Exception {
-    RpcClients small = new RpcClients(new RpcClientSettings(1_000, 8, 8, 30_000, 50, MEBIBYTE));
+    RpcClients small =
+        new RpcClients(
+            new RpcClientSettings(1_000, 8, 8, 30_000, 50, MEBIBYTE),
+            RpcSockets.plain(),
+            System::nanoTime);
     toClose.add(small);
     String text = "x".repeat(4 * MEBIBYTE);
     RefusedException e =

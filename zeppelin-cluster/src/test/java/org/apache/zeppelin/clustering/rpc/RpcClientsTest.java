@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -53,14 +54,19 @@ public class RpcClientsTest {
   private RpcServer serve(int port) throws IOException {
     RpcServer server =
         new RpcServer(
-            new InetSocketAddress(LOOPBACK, port), service.handler(), RpcLimits.defaults());
+            new InetSocketAddress(LOOPBACK, port),
+            service.handler(),
+            TestLimits.SERVER,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
     toClose.add(server);
     server.start();
     return server;
   }
 
   private RpcClients clients(RpcClientSettings settings) {
-    RpcClients clients = new RpcClients(settings);
+    RpcClients clients = new RpcClients(settings, RpcSockets.plain(), System::nanoTime);
     toClose.add(clients);
     return clients;
   }
@@ -69,8 +75,7 @@ public class RpcClientsTest {
   public void declaredExceptionsReachTheCallerAndKeepTheConnection() throws Exception {
     int port = serve(0).port();
     CountingSockets sockets = new CountingSockets();
-    RpcClients clients =
-        new RpcClients(RpcClientSettings.defaults(), sockets.sockets(), System::nanoTime);
+    RpcClients clients = new RpcClients(TestLimits.CLIENT, sockets.sockets(), System::nanoTime);
     toClose.add(clients);
     service.check =
         process -> {
@@ -93,11 +98,11 @@ public class RpcClientsTest {
     RpcUnreachableException e =
         assertThrows(
             RpcUnreachableException.class,
-            () -> clients(RpcClientSettings.defaults()).call(LOOPBACK, port, 1_000, CHECK));
-    assertTrue(e.refused());
+            () -> clients(TestLimits.CLIENT).call(LOOPBACK, port, 1_000, CHECK));
     assertFalse(e.mayHaveBeenReceived());
-    assertEquals(port, e.port());
-    assertTrue(e.getMessage(), e.getMessage().contains(LOOPBACK + ":" + port));
+    assertEquals(
+        "Server " + LOOPBACK + ":" + port + " refuses connections: nothing listens on that port",
+        e.getMessage());
   }
 
   @Test
@@ -105,15 +110,15 @@ public class RpcClientsTest {
     RpcUnreachableException e =
         assertThrows(
             RpcUnreachableException.class,
-            () -> clients(RpcClientSettings.defaults()).call("no.invalid", 1, 1_000, CHECK));
-    assertFalse(e.refused());
+            () -> clients(TestLimits.CLIENT).call("no.invalid", 1, 1_000, CHECK));
+    assertTrue(e.getMessage(), e.getMessage().contains("could not be reached"));
     assertTrue(e.getMessage(), e.getMessage().contains("no.invalid"));
   }
 
   @Test
   public void aCallThatTimesOutIsNotRepeated() throws Exception {
     int port = serve(0).port();
-    RpcClients clients = clients(RpcClientSettings.defaults());
+    RpcClients clients = clients(TestLimits.CLIENT);
     clients.call(LOOPBACK, port, 1_000, CHECK);
     service.check = process -> Thread.sleep(3_000);
     RpcUnreachableException e =
@@ -128,7 +133,7 @@ public class RpcClientsTest {
   public void callsSucceedAfterARestartOfTheServer() throws Exception {
     RpcServer first = serve(0);
     int port = first.port();
-    RpcClients clients = clients(RpcClientSettings.defaults());
+    RpcClients clients = clients(TestLimits.CLIENT);
     clients.call(LOOPBACK, port, 1_000, CHECK);
     first.close();
     serve(port);
@@ -197,7 +202,7 @@ public class RpcClientsTest {
   @Test
   public void aCallThatWaitsForALostServerFailsAtOnceAndIsNotRepeated() throws Exception {
     int port = serve(0).port();
-    RpcClients clients = clients(RpcClientSettings.defaults());
+    RpcClients clients = clients(TestLimits.CLIENT);
     clients.call(LOOPBACK, port, 1_000, CHECK);
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch leave = new CountDownLatch(1);
@@ -238,7 +243,7 @@ public class RpcClientsTest {
   public void manyConcurrentCallsAreAnswered() throws Exception {
     int port = serve(0).port();
     service.check = process -> Thread.sleep(5);
-    RpcClients clients = clients(RpcClientSettings.defaults());
+    RpcClients clients = clients(TestLimits.CLIENT);
     ExecutorService callers = Executors.newFixedThreadPool(20);
     try {
       List<Future<Boolean>> answers = new ArrayList<>();
@@ -297,7 +302,7 @@ public class RpcClientsTest {
 
   @Test
   public void closedClientsRejectCalls() {
-    RpcClients clients = clients(RpcClientSettings.defaults());
+    RpcClients clients = clients(TestLimits.CLIENT);
     clients.close();
     assertThrows(IllegalStateException.class, () -> clients.call(LOOPBACK, 1, 1_000, CHECK));
   }
@@ -308,8 +313,7 @@ public class RpcClientsTest {
     AtomicLong nanos = new AtomicLong();
     ExecutorService caller = Executors.newSingleThreadExecutor();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-        RpcClients patient =
-            new RpcClients(RpcClientSettings.defaults(), RpcSockets.plain(), nanos::get)) {
+        RpcClients patient = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), nanos::get)) {
       String large = "x".repeat(50_000_000);
       Future<?> call =
           caller.submit(

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -33,12 +34,20 @@ public class RpcServerTest {
   private static final RpcLimits SMALL = new RpcLimits(64 * 1024, 1000, 600_000, 300, 16);
 
   private final FakeService service = new FakeService();
-  private final RpcClients clients = new RpcClients(RpcClientSettings.defaults());
+  private final RpcClients clients =
+      new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
   private RpcServer server;
 
   @Before
   public void start() throws IOException {
-    server = new RpcServer(new InetSocketAddress(LOOPBACK, 0), service.handler(), SMALL);
+    server =
+        new RpcServer(
+            new InetSocketAddress(LOOPBACK, 0),
+            service.handler(),
+            SMALL,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
     server.start();
   }
 
@@ -88,7 +97,14 @@ public class RpcServerTest {
     server.close();
     // No timeout can close the connection.
     RpcLimits patient = new RpcLimits(64 * 1024, 1000, 600_000, 600_000, 16);
-    server = new RpcServer(new InetSocketAddress(LOOPBACK, 0), service.handler(), patient);
+    server =
+        new RpcServer(
+            new InetSocketAddress(LOOPBACK, 0),
+            service.handler(),
+            patient,
+            RpcSockets.plain(),
+            System::nanoTime,
+            Optional.empty());
     server.start();
     try (Socket socket = connect()) {
       new DataOutputStream(socket.getOutputStream()).writeInt(4 * 1024 * 1024);
@@ -201,7 +217,12 @@ public class RpcServerTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
       RpcServer second =
           new RpcServer(
-              new InetSocketAddress(LOOPBACK, taken.getLocalPort()), service.handler(), SMALL);
+              new InetSocketAddress(LOOPBACK, taken.getLocalPort()),
+              service.handler(),
+              SMALL,
+              RpcSockets.plain(),
+              System::nanoTime,
+              Optional.empty());
       IOException e = assertThrows(IOException.class, second::start);
       assertTrue(e.getMessage(), e.getMessage().contains("zeppelin.cluster.service.port"));
       assertTrue(e.getMessage(), e.getMessage().contains(LOOPBACK + ":" + taken.getLocalPort()));
@@ -247,7 +268,13 @@ public class RpcServerTest {
     server.close();
     for (int i = 0; i < 200; i++) {
       RpcServer shortLived =
-          new RpcServer(new InetSocketAddress(LOOPBACK, 0), service.handler(), SMALL);
+          new RpcServer(
+              new InetSocketAddress(LOOPBACK, 0),
+              service.handler(),
+              SMALL,
+              RpcSockets.plain(),
+              System::nanoTime,
+              Optional.empty());
       shortLived.start();
       shortLived.close();
     }

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -77,7 +78,8 @@ public class RpcTlsTest {
             service.handler(),
             limits,
             sockets,
-            System::nanoTime);
+            System::nanoTime,
+            Optional.empty());
     serving.start();
     open.add(serving);
     return serving;
@@ -96,7 +98,7 @@ public class RpcTlsTest {
   }
 
   private RpcClients clients(RpcSockets sockets) {
-    RpcClients clients = new RpcClients(RpcClientSettings.defaults(), sockets, System::nanoTime);
+    RpcClients clients = new RpcClients(TestLimits.CLIENT, sockets, System::nanoTime);
     open.add(clients);
     return clients;
   }
@@ -218,7 +220,7 @@ public class RpcTlsTest {
 
   @Test
   public void anUnencryptedCallIsRefused() throws Exception {
-    RpcClients clients = new RpcClients(RpcClientSettings.defaults());
+    RpcClients clients = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
     open.add(clients);
     assertThrows(RpcUnreachableException.class, () -> call(clients, server.port()));
     assertEquals(0, service.calls.get());

@@ -100,8 +100,7 @@ public class TunnelTest {
   }
 
   private void call() throws Exception {
-    try (RpcClients calls =
-        new RpcClients(RpcClientSettings.defaults(), sockets, System::nanoTime)) {
+    try (RpcClients calls = new RpcClients(TestLimits.CLIENT, sockets, System::nanoTime)) {
       calls.call(
           HOST,
           server.port(),
@@ -261,7 +260,10 @@ public class TunnelTest {
             new RpcServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 service.handler(),
-                LIMITS));
+                LIMITS,
+                RpcSockets.plain(),
+                System::nanoTime,
+                Optional.empty()));
     plain.start();
     TunnelClients inClear = opened(new TunnelClients(RpcSockets.plain(), 2_000, 2_000));
     assertThrows(IOException.class, () -> inClear.open("carrier:1", HOST, plain.port(), REQUEST));

@@ -57,7 +57,8 @@ public class DrainFileTest {
   public void fiveVoters() {
     Membership members = Membership.of(ALL, List.of());
     when(metadata.status())
-        .thenAnswer(call -> new MetadataStatus(Optional.empty(), 1, true, members, unreachable));
+        .thenAnswer(
+            call -> new MetadataStatus(Optional.empty(), 1, true, members, unreachable, List.of()));
     when(metadata.list(anyString())).thenReturn(CompletableFuture.completedFuture(List.of()));
     when(servers.id()).thenAnswer(call -> self);
     when(servers.list())

@@ -96,6 +96,7 @@ final class FakeMetadata implements Metadata {
         cluster.term(),
         leader.filter(id::equals).isPresent(),
         Membership.of(cluster.servers(), List.of()),
-        cluster.missing(id));
+        cluster.missing(id),
+        List.of());
   }
 }

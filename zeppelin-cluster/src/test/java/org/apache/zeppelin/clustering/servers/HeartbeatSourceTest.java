@@ -28,7 +28,7 @@ public class HeartbeatSourceTest {
       new HeartbeatSource(
           "a:1",
           () -> new ResourceSample(1_000, 0, 1_000, 0),
-          new ServerSettings(1_000, 5_000, 10_000, 10_000),
+          new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD),
           nanos::get);
 
   @Test

@@ -38,7 +38,7 @@ public class LeaderSessionsTest {
   private static final String A = "a:6000";
   private static final String B = "b:6000";
   private static final ServerSettings SLOW =
-      new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1);
+      new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1, Format.UNDERSTOOD);
   private static final long BEAT = SLOW.heartbeatIntervalNanos();
 
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1000);
@@ -263,7 +263,7 @@ public class LeaderSessionsTest {
     List<String> many =
         IntStream.range(0, 840).mapToObj(i -> "s" + i + ":6000").collect(Collectors.toList());
     // The interval is so long that the thread of the leader runs no check during the test.
-    ServerSettings slow = new ServerSettings(20_000, 100_000, 20_000, 1);
+    ServerSettings slow = new ServerSettings(20_000, 100_000, 20_000, 1, Format.UNDERSTOOD);
     try (FakeCluster large = new FakeCluster(many.toArray(new String[0]));
         LeaderSessions leader = new LeaderSessions(slow, this::probe, nanos::get, () -> 0L)) {
       metadata = large.join(many.get(0), leader);

@@ -55,7 +55,8 @@ public class ListedMembersTest {
 
   private void leads(boolean leading) {
     when(metadata.status())
-        .thenReturn(new MetadataStatus(Optional.empty(), 1, leading, PRESENT, List.of()));
+        .thenReturn(
+            new MetadataStatus(Optional.empty(), 1, leading, PRESENT, List.of(), List.of()));
   }
 
   private void follow(String content) throws IOException {

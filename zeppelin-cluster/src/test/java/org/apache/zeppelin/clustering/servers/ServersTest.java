@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -34,10 +35,12 @@ public class ServersTest {
   private static final String A = "a:6000";
   private static final String B = "b:6000";
   private static final String C = "c:6000";
-  private static final ServerSettings QUICK = new ServerSettings(40, 400, 200, 2_000);
+  private static final ServerSettings QUICK =
+      new ServerSettings(40, 400, 200, 2_000, Format.UNDERSTOOD);
 
   /** Leases end only by {@link #endLeases}. */
-  private static final ServerSettings PATIENT = new ServerSettings(40, 600_000, 200, 2_000);
+  private static final ServerSettings PATIENT =
+      new ServerSettings(40, 600_000, 200, 2_000, Format.UNDERSTOOD);
 
   /** How far the clocks of the servers are ahead of the leader's. */
   private final AtomicLong aheadNanos = new AtomicLong();
@@ -364,26 +367,28 @@ public class ServersTest {
   public void settingsAreChecked() {
     assertTrue(
         assertThrows(
-                IllegalArgumentException.class, () -> new ServerSettings(1_000, 2_000, 9_000, 1))
+                IllegalArgumentException.class,
+                () -> new ServerSettings(1_000, 2_000, 9_000, 1, Format.UNDERSTOOD))
             .getMessage()
             .contains("zeppelin.cluster.session.timeout.ms is 2000"));
-    assertThrows(IllegalArgumentException.class, () -> new ServerSettings(0, 1, 1, 1));
-    assertThrows(IllegalArgumentException.class, () -> new ServerSettings(10, 30, 5, 1));
-    assertThrows(IllegalArgumentException.class, () -> new ServerSettings(10, 30, 10, 0));
-    assertEquals(1_000, ServerSettings.defaults().heartbeatIntervalMillis());
-    assertEquals(5_000, ServerSettings.defaults().sessionTimeoutMillis());
+    assertThrows(
+        IllegalArgumentException.class, () -> new ServerSettings(0, 1, 1, 1, Format.UNDERSTOOD));
+    assertThrows(
+        IllegalArgumentException.class, () -> new ServerSettings(10, 30, 5, 1, Format.UNDERSTOOD));
+    assertThrows(
+        IllegalArgumentException.class, () -> new ServerSettings(10, 30, 10, 0, Format.UNDERSTOOD));
   }
 
   @Test
   public void theHeartbeatIntervalGrowsWithTheNumberOfServers() {
-    ServerSettings settings = ServerSettings.defaults();
+    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD);
     long second = TimeUnit.SECONDS.toNanos(1);
     assertEquals(second, settings.heartbeatIntervalNanos(0));
     assertEquals(second, settings.heartbeatIntervalNanos(30));
     assertEquals(second * 45 / 30, settings.heartbeatIntervalNanos(45));
     assertEquals("a third of the timeout", second * 5 / 3, settings.heartbeatIntervalNanos(53));
     assertEquals(second * 5 / 3, settings.heartbeatIntervalNanos(1_000));
-    ServerSettings often = new ServerSettings(100, 600, 1_000, 1_000);
+    ServerSettings often = new ServerSettings(100, 600, 1_000, 1_000, Format.UNDERSTOOD);
     assertEquals(second / 10, often.heartbeatIntervalNanos(3));
     assertEquals("a third of the timeout", second / 5, often.heartbeatIntervalNanos(7));
   }

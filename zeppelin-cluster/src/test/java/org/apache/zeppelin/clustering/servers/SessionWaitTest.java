@@ -45,7 +45,7 @@ public class SessionWaitTest {
   private void see(Optional<String> leader, String... missing) {
     Membership members = Membership.of(List.of(A, B, C), List.of());
     when(metadata.status())
-        .thenReturn(new MetadataStatus(leader, 2, false, members, List.of(missing)));
+        .thenReturn(new MetadataStatus(leader, 2, false, members, List.of(missing), List.of()));
   }
 
   @Test

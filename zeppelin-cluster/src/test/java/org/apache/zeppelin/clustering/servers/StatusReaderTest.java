@@ -40,7 +40,12 @@ public class StatusReaderTest {
     when(metadata.status())
         .thenReturn(
             new MetadataStatus(
-                Optional.empty(), 1, false, Membership.of(List.of("a:1"), List.of()), List.of()));
+                Optional.empty(),
+                1,
+                false,
+                Membership.of(List.of("a:1"), List.of()),
+                List.of(),
+                List.of()));
     when(metadata.local()).thenReturn(MetadataState.empty());
     ServerLoad load = new ServerLoad("a:1", 1, new Load(1, 2, 3, 4), List.of());
     byte[] loads = LeaderMessages.write(new ClusterLoads("a:1", List.of(load)));

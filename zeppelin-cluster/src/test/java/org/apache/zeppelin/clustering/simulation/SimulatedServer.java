@@ -32,8 +32,9 @@ import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.probe.Probe;
-import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
+import org.apache.zeppelin.clustering.rpc.RpcSockets;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
@@ -78,7 +79,7 @@ final class SimulatedServer {
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
-    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000);
+    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
     LeaderSessions sessions = new LeaderSessions(settings, (to, port) -> probe(network, to));
     SimulatedMetadata metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
     ServerIdentity identity =
@@ -96,7 +97,9 @@ final class SimulatedServer {
             metadata::commit);
     StorageFence fence = new StorageFence(metadata);
     fence.add(SimulatedFiles.ROOT);
-    Peers peers = new Peers(metadata, new RpcClients(RpcClientSettings.defaults()));
+    Peers peers =
+        new Peers(
+            metadata, new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime));
     SimulatedFiles store = new SimulatedFiles(fence);
     SimulatedTree list = new SimulatedTree(store.list(), this::listChanged);
     TreeFollower follower = new TreeFollower(metadata, list, true);

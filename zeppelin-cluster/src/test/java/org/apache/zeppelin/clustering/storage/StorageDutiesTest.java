@@ -36,7 +36,12 @@ public class StorageDutiesTest {
     when(notes.metadata.status())
         .thenReturn(
             new MetadataStatus(
-                Optional.of("a:1"), 1, true, Membership.of(List.of("a:1"), List.of()), List.of()));
+                Optional.of("a:1"),
+                1,
+                true,
+                Membership.of(List.of("a:1"), List.of()),
+                List.of(),
+                List.of()));
     duties(notes.metadata, new SegmentServers(folder.newFolder())).run();
     assertEquals(
         Map.of("a:1", 5),
@@ -67,6 +72,7 @@ public class StorageDutiesTest {
                 1,
                 false,
                 Membership.of(List.of("a", "b"), List.of()),
+                List.of(),
                 List.of()));
     when(metadata.serverId()).thenReturn("a");
     SegmentServers servers = new SegmentServers(folder.newFolder());

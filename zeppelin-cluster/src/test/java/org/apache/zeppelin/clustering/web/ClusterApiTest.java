@@ -28,7 +28,12 @@ public class ClusterApiTest {
     when(metadata.status())
         .thenReturn(
             new MetadataStatus(
-                Optional.of("a:1"), 1, true, Membership.of(List.of("a:1"), List.of()), List.of()));
+                Optional.of("a:1"),
+                1,
+                true,
+                Membership.of(List.of("a:1"), List.of()),
+                List.of(),
+                List.of()));
     Servers servers = mock(Servers.class);
     ServerView view =
         ServerView.present(

@@ -27,13 +27,13 @@ public class HealthTest {
   }
 
   private static List<Statement> health(Server... servers) {
-    return Health.of(new HealthInput("host1", List.of(servers), true, Optional.empty()));
+    return Health.of(new HealthInput("host1", List.of(servers), true, Optional.empty()), List.of());
   }
 
   private static Statement cutOff(Server... servers) {
     Optional<Duration> silence = Optional.of(Duration.ofSeconds(75));
     List<Statement> all =
-        Health.of(new HealthInput("host1", Arrays.asList(servers), false, silence));
+        Health.of(new HealthInput("host1", Arrays.asList(servers), false, silence), List.of());
     assertEquals(1, all.size());
     return all.get(0);
   }
@@ -189,7 +189,7 @@ public class HealthTest {
     HealthInput busy =
         new HealthInput(
             "host1", List.of(up(1), up(2), up(3)), false, Optional.of(Duration.ofSeconds(3)));
-    assertEquals("info", Health.of(busy).get(0).level);
+    assertEquals("info", Health.of(busy, List.of()).get(0).level);
   }
 
   @Test

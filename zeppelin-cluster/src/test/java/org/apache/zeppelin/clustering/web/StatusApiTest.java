@@ -81,7 +81,7 @@ public class StatusApiTest {
     when(metadata.status())
         .thenReturn(
             new MetadataStatus(
-                Optional.empty(), 1, false, Membership.of(SERVERS, List.of()), missing));
+                Optional.empty(), 1, false, Membership.of(SERVERS, List.of()), missing, List.of()));
     ServerLoad load = new ServerLoad(SERVERS.get(0), 1000, new Load(1, 2, 3, 4), List.of());
     load.putToRuns("spark-ann", 2);
     load.setWaiting(List.of(waiting("ann"), waiting("bob")));

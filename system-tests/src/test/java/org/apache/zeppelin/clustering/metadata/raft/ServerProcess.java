@@ -110,7 +110,8 @@ final class ServerProcess {
                 // leader is sent again only when there is a new leader.
                 .attemptTimeoutMillis(20_000)
                 .requestTimeoutMillis(20_000)
-                .build())) {
+                .build(),
+            Optional.empty())) {
       RaftMetadata metadata = server.metadata();
       server.start(new LocalValueDuties(metadata::local));
       BufferedReader lines =

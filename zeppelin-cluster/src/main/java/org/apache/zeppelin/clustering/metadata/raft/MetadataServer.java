@@ -83,12 +83,9 @@ public final class MetadataServer implements AutoCloseable {
   private volatile LeaderRole role;
   private volatile LeaderAnswers answers;
 
-  /** Without TLS. Opens no files or connections before the start. */
-  public MetadataServer(MetadataSettings settings) {
-    this(settings, Optional.empty());
-  }
-
   /**
+   * Opens no files or connections before the start.
+   *
    * @param tls keys and certificates; empty for unencrypted connections. Not closed by this object
    */
   public MetadataServer(MetadataSettings settings, Optional<ClusterTls> tls) {

@@ -29,10 +29,6 @@ final class PeerStatus {
    * @param committed its commit index
    * @param hasLog whether it has a log entry or a snapshot
    */
-  PeerStatus(String by, Membership members, long leadingTerm, long committed, boolean hasLog) {
-    this(by, members, leadingTerm, committed, hasLog, ClusterIdentity.NONE);
-  }
-
   PeerStatus(
       String by,
       Membership members,

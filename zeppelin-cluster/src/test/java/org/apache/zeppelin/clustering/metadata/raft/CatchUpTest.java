@@ -5,6 +5,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
@@ -14,7 +15,12 @@ public class CatchUpTest {
 
   private static PeerStatus leader(long committed) {
     return new PeerStatus(
-        "a", Membership.of(List.of("a", "b", "c"), List.of()), 3, committed, true);
+        "a",
+        Membership.of(List.of("a", "b", "c"), List.of()),
+        3,
+        committed,
+        true,
+        ClusterIdentity.NONE);
   }
 
   @Test
@@ -52,7 +58,12 @@ public class CatchUpTest {
   public void theStatusOfAFollowerIsIgnored() {
     PeerStatus follower =
         new PeerStatus(
-            "b", Membership.of(List.of("a", "b"), List.of()), PeerStatus.NOT_LEADING, 100, true);
+            "b",
+            Membership.of(List.of("a", "b"), List.of()),
+            PeerStatus.NOT_LEADING,
+            100,
+            true,
+            ClusterIdentity.NONE);
     assertFalse(catchUp.stuck(0, 5, follower));
     assertFalse(catchUp.stuck(20, 5, follower));
   }

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.Before;
@@ -46,7 +47,13 @@ public class CertificateAdmissionTest {
 
   private void told(long committed, String... hosts) {
     admission.received(
-        new PeerStatus("a:6000", members(hosts), PeerStatus.NOT_LEADING, committed, true));
+        new PeerStatus(
+            "a:6000",
+            members(hosts),
+            PeerStatus.NOT_LEADING,
+            committed,
+            true,
+            ClusterIdentity.NONE));
   }
 
   @Test

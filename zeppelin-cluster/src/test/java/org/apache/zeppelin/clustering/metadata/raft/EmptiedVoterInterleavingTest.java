@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
@@ -134,7 +135,8 @@ public class EmptiedVoterInterleavingTest {
           server.waits ? Membership.of(List.of(), List.of(server.id)) : members,
           server.leads ? server.term : PeerStatus.NOT_LEADING,
           0,
-          !server.log.isEmpty());
+          !server.log.isEmpty(),
+          ClusterIdentity.NONE);
     }
 
     private void stand(Server candidate) {

@@ -39,7 +39,12 @@ public class MembershipMonitorTest {
 
   private static PeerStatus told(long leadingTerm, String... voters) {
     return new PeerStatus(
-        "b:1", Membership.of(List.of(voters), List.of()), leadingTerm, COMMITTED, true);
+        "b:1",
+        Membership.of(List.of(voters), List.of()),
+        leadingTerm,
+        COMMITTED,
+        true,
+        ClusterIdentity.NONE);
   }
 
   @Test
@@ -74,7 +79,8 @@ public class MembershipMonitorTest {
     membershipMonitor.received(told(PeerStatus.NOT_LEADING, "b:1", "c:1"));
     membershipMonitor.received(told(4, "b:1", "c:1"));
     membershipMonitor.received(
-        new PeerStatus("x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true));
+        new PeerStatus(
+            "x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true, ClusterIdentity.NONE));
     assertTrue(membershipMonitor.gone().isEmpty());
     assertEquals(0, ended);
   }

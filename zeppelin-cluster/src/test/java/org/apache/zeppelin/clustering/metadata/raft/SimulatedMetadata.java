@@ -314,6 +314,7 @@ public final class SimulatedMetadata implements Metadata {
   @Override
   public MetadataStatus status() {
     Optional<String> leader = Optional.ofNullable(log.leader()).map(SimulatedMetadata::serverId);
-    return new MetadataStatus(leader, log.term(), leading, log.membership(), log.missing(this));
+    return new MetadataStatus(
+        leader, log.term(), leading, log.membership(), log.missing(this), List.of());
   }
 }

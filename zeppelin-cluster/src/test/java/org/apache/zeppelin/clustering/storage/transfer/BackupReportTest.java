@@ -27,7 +27,12 @@ public class BackupReportTest {
     when(metadata.status())
         .thenReturn(
             new MetadataStatus(
-                Optional.of(server), 1, true, Membership.of(servers, List.of()), List.of()));
+                Optional.of(server),
+                1,
+                true,
+                Membership.of(servers, List.of()),
+                List.of(),
+                List.of()));
     BackupReport.publish(metadata, report);
   }
 

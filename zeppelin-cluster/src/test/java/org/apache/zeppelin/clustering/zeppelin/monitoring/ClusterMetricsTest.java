@@ -59,7 +59,8 @@ public class ClusterMetricsTest {
             17,
             true,
             Membership.of(List.of("a:1", "b:1", "c:1"), List.of()),
-            List.of("c:1"));
+            List.of("c:1"),
+            List.of());
     metrics.servers(() -> status, () -> true, () -> 2, commits);
     metrics.notes(() -> 5, () -> 6, new OperationMetrics(now::get));
     metrics.processes(new ProcessMetrics(now::get));
