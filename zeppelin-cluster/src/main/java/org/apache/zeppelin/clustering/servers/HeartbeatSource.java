@@ -24,7 +24,7 @@ final class HeartbeatSource {
   private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSource.class);
 
   private final String server;
-  private final Supplier<ResourceSample> sampler;
+  private final Supplier<Load> sampler;
   private final ResourceWindow window;
   private final int format;
   private final LongSupplier nanoTicker;
@@ -45,10 +45,7 @@ final class HeartbeatSource {
   private final CpuHistory history = new CpuHistory();
 
   HeartbeatSource(
-      String server,
-      Supplier<ResourceSample> sampler,
-      ServerSettings settings,
-      LongSupplier nanoTicker) {
+      String server, Supplier<Load> sampler, ServerSettings settings, LongSupplier nanoTicker) {
     this.server = server;
     this.sampler = sampler;
     this.window = new ResourceWindow(TimeUnit.MILLISECONDS.toNanos(settings.loadWindowMillis()));

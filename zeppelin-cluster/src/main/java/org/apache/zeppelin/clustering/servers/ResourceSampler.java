@@ -6,12 +6,13 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 
 /**
  * Reads the capacity and the use of CPU and memory of this machine or container. Used by one
  * thread.
  */
-public final class ResourceSampler implements Supplier<ResourceSample> {
+public final class ResourceSampler implements Supplier<Load> {
 
   private static final int THOUSANDTHS = 1000;
 
@@ -43,7 +44,7 @@ public final class ResourceSampler implements Supplier<ResourceSample> {
    * used.
    */
   @Override
-  public ResourceSample get() {
+  public Load get() {
     double cpu = system.getSystemCpuLoad();
     if (cpu >= 0 && cpu <= 1) {
       lastCpu = cpu;
@@ -55,8 +56,7 @@ public final class ResourceSampler implements Supplier<ResourceSample> {
     long used = Math.max(0, memory - available);
     return quota
         .sample(cpuCapacity, nanoTicker.getAsLong())
-        .map(use -> new ResourceSample(use.capacity, use.used, memory, used))
-        .orElseGet(
-            () -> new ResourceSample(cpuCapacity, Math.round(lastCpu * cpuCapacity), memory, used));
+        .map(use -> new Load(use.capacity, use.used, memory, used))
+        .orElseGet(() -> new Load(cpuCapacity, Math.round(lastCpu * cpuCapacity), memory, used));
   }
 }

@@ -26,14 +26,14 @@ public final class ResourceWindow {
   /**
    * @param nowNanos monotonic nanoseconds, not lower than in the last call
    */
-  public void add(long nowNanos, ResourceSample sample) {
+  public void add(long nowNanos, Load sample) {
     samples.addLast(new Timed(nowNanos, sample));
-    cpuUsedSum += sample.cpuUsed();
-    memoryUsedSum += sample.memoryUsed();
+    cpuUsedSum += sample.getCpuUsed();
+    memoryUsedSum += sample.getMemoryUsed();
     while (nowNanos - samples.peekFirst().nanos > windowNanos) {
-      ResourceSample old = samples.removeFirst().sample;
-      cpuUsedSum -= old.cpuUsed();
-      memoryUsedSum -= old.memoryUsed();
+      Load old = samples.removeFirst().sample;
+      cpuUsedSum -= old.getCpuUsed();
+      memoryUsedSum -= old.getMemoryUsed();
     }
   }
 
@@ -42,18 +42,18 @@ public final class ResourceWindow {
     if (samples.isEmpty()) {
       return new Load(0, 0, 0, 0);
     }
-    ResourceSample last = samples.peekLast().sample;
+    Load last = samples.peekLast().sample;
     int count = samples.size();
     return new Load(
-        last.cpuCapacity(), cpuUsedSum / count, last.memoryCapacity(), memoryUsedSum / count);
+        last.getCpuCapacity(), cpuUsedSum / count, last.getMemoryCapacity(), memoryUsedSum / count);
   }
 
   private static final class Timed {
 
     private final long nanos;
-    private final ResourceSample sample;
+    private final Load sample;
 
-    private Timed(long nanos, ResourceSample sample) {
+    private Timed(long nanos, Load sample) {
       this.nanos = nanos;
       this.sample = sample;
     }

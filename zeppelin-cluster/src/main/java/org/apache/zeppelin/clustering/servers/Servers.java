@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 
@@ -59,7 +60,7 @@ public final class Servers implements AutoCloseable {
       Metadata metadata,
       ServerIdentity identity,
       ServerSettings settings,
-      Supplier<ResourceSample> sampler,
+      Supplier<Load> sampler,
       LongSupplier nanoTicker) {
     this.metadata = Objects.requireNonNull(metadata, "metadata");
     this.identity = Objects.requireNonNull(identity, "identity");

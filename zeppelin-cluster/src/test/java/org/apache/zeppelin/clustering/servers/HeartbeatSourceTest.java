@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.apache.zeppelin.clustering.servers.wire.WaitingStart;
@@ -27,7 +28,7 @@ public class HeartbeatSourceTest {
   private final HeartbeatSource source =
       new HeartbeatSource(
           "a:1",
-          () -> new ResourceSample(1_000, 0, 1_000, 0),
+          () -> new Load(1_000, 0, 1_000, 0),
           new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD),
           nanos::get);
 
@@ -62,8 +63,7 @@ public class HeartbeatSourceTest {
   public void reportsTheFormatToWhichTheServerAgrees() {
     ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, 2);
     HeartbeatSource agreeing =
-        new HeartbeatSource(
-            "a:1", () -> new ResourceSample(1_000, 0, 1_000, 0), settings, System::nanoTime);
+        new HeartbeatSource("a:1", () -> new Load(1_000, 0, 1_000, 0), settings, System::nanoTime);
     assertEquals(2, agreeing.next(SESSION, 0).getFormat());
     assertEquals(Format.UNDERSTOOD, source.next(SESSION, 0).getFormat());
   }

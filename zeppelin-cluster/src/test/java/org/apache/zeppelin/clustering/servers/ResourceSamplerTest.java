@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -67,12 +68,12 @@ public class ResourceSamplerTest {
     return new ResourceSampler(system, folder.getRoot().toPath(), nanos::get);
   }
 
-  private static List<Long> memoryOf(ResourceSample sample) {
-    return List.of(sample.memoryUsed(), sample.memoryCapacity());
+  private static List<Long> memoryOf(Load sample) {
+    return List.of(sample.getMemoryUsed(), sample.getMemoryCapacity());
   }
 
-  private static List<Long> cpuOf(ResourceSample sample) {
-    return List.of(sample.cpuUsed(), sample.cpuCapacity());
+  private static List<Long> cpuOf(Load sample) {
+    return List.of(sample.getCpuUsed(), sample.getCpuCapacity());
   }
 
   @Test
@@ -117,7 +118,7 @@ public class ResourceSamplerTest {
   public void aMountedGroupCanHaveEscapedCharacters() throws IOException {
     process("0::/a\\x2db c/d\n", V2.replace(" / ", " /a\\134x2db\\040c "));
     file("sys/fs/cgroup/d/memory.max", "400000\n");
-    assertEquals(400_000, sampler(1, 1_024_000).get().memoryCapacity());
+    assertEquals(400_000, sampler(1, 1_024_000).get().getMemoryCapacity());
   }
 
   @Test
@@ -156,11 +157,12 @@ public class ResourceSamplerTest {
   public void theUsedResourcesAreWithinTheCapacityOfThisMachine() {
     ResourceSampler sampler = new ResourceSampler();
     for (int i = 0; i < 3; i++) {
-      ResourceSample sample = sampler.get();
-      assertTrue(sample.cpuCapacity() >= 1000);
-      assertTrue(sample.cpuUsed() >= 0 && sample.cpuUsed() <= sample.cpuCapacity());
-      assertTrue(sample.memoryCapacity() > 0);
-      assertTrue(sample.memoryUsed() > 0 && sample.memoryUsed() <= sample.memoryCapacity());
+      Load sample = sampler.get();
+      assertTrue(sample.getCpuCapacity() >= 1000);
+      assertTrue(sample.getCpuUsed() >= 0 && sample.getCpuUsed() <= sample.getCpuCapacity());
+      assertTrue(sample.getMemoryCapacity() > 0);
+      assertTrue(
+          sample.getMemoryUsed() > 0 && sample.getMemoryUsed() <= sample.getMemoryCapacity());
     }
   }
 

@@ -24,7 +24,7 @@ public class ResourceWindowTest {
         long cpu = random.nextInt(4000);
         long memory = random.nextInt(1 << 30);
         all.add(new long[] {now, cpu, memory});
-        tested.add(now, new ResourceSample(4000, cpu, 1L << 30, memory));
+        tested.add(now, new Load(4000, cpu, 1L << 30, memory));
         long until = now;
         long[] sum = new long[3];
         all.stream()

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.junit.After;
 import org.junit.Test;
@@ -93,7 +94,7 @@ public class ServersTest {
         own,
         identity,
         settings,
-        () -> new ResourceSample(2000, 500, 100, 40),
+        () -> new Load(2000, 500, 100, 40),
         () -> System.nanoTime() + aheadNanos.get());
   }
 

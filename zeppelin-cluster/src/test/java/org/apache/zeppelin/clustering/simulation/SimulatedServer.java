@@ -42,10 +42,10 @@ import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.ResourceSample;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Network;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -85,8 +85,7 @@ final class SimulatedServer {
     ServerIdentity identity =
         new ServerIdentity(id, host, PORT, PORT, machine.nanos(), List.of(), RELEASE, 1, 0);
     Servers servers =
-        new Servers(
-            metadata, identity, settings, () -> new ResourceSample(1, 0, 1, 0), new ElapsedTime());
+        new Servers(metadata, identity, settings, () -> new Load(1, 0, 1, 0), new ElapsedTime());
     RetryQueue retries =
         new RetryQueue(
             MetadataSettings.builder()
