@@ -151,7 +151,7 @@ final class RollingRestartCommand extends ClusterCommand {
     if (!Membership.isServer(server)) {
       throw new CommandException(ExitStatus.PROBLEM, "Invalid name of a server: " + server);
     }
-    String host = server.substring(0, server.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
+    String host = Membership.host(server).replaceAll("[\\[\\]]", "");
     return command.replace("{host}", host).replace("{server}", server);
   }
 }

@@ -41,6 +41,17 @@ public final class Membership {
     return SERVER.matcher(text).matches();
   }
 
+  /** The host of a server, or the whole text if it has no port. */
+  public static String host(String server) {
+    int colon = server.lastIndexOf(':');
+    return colon < 0 ? server : server.substring(0, colon);
+  }
+
+  /** The port in {@code host:port}. */
+  public static int port(String server) {
+    return Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
+  }
+
   public static Membership of(Collection<String> voters, Collection<String> listeners) {
     return new Membership(voters, listeners);
   }

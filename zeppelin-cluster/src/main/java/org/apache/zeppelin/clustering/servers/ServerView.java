@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -48,12 +49,7 @@ public final class ServerView {
 
   /** Host at which the server is reached; for an offline server, the host of its id. */
   public String host() {
-    return entry.map(ServerEntry::getHost).orElseGet(() -> id.substring(0, hostEnd()));
-  }
-
-  private int hostEnd() {
-    int colon = id.lastIndexOf(':');
-    return colon < 0 ? id.length() : colon;
+    return entry.map(ServerEntry::getHost).orElseGet(() -> Membership.host(id));
   }
 
   /** Port of the web UI and REST; 0 if offline. */

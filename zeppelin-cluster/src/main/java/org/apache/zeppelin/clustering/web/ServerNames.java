@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Membership;
 
 /** Short names of servers for sentences, by id. Pure functions. */
 final class ServerNames {
@@ -19,9 +20,10 @@ final class ServerNames {
     Map<String, Long> servers =
         ids.stream()
             .distinct()
-            .collect(Collectors.groupingBy(ServerNames::host, Collectors.counting()));
+            .collect(Collectors.groupingBy(Membership::host, Collectors.counting()));
     Map<String, String> names = new TreeMap<>();
-    ids.forEach(id -> names.put(id, servers.get(host(id)) == 1 ? host(id) : id));
+    ids.forEach(
+        id -> names.put(id, servers.get(Membership.host(id)) == 1 ? Membership.host(id) : id));
     return names;
   }
 
@@ -31,10 +33,5 @@ final class ServerNames {
     Map<String, String> names = new TreeMap<>();
     sorted.forEach(id -> names.put(id, "Server " + (names.size() + 1)));
     return names;
-  }
-
-  private static String host(String id) {
-    int colon = id.lastIndexOf(':');
-    return colon < 0 ? id : id.substring(0, colon);
   }
 }

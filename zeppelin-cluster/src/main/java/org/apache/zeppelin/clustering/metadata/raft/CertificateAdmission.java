@@ -40,7 +40,7 @@ final class CertificateAdmission {
 
   private static boolean named(X509Certificate peer, Membership members) {
     Collection<String> hosts = new TreeSet<>();
-    members.all().forEach(server -> hosts.add(server.substring(0, server.lastIndexOf(':'))));
+    members.all().forEach(server -> hosts.add(Membership.host(server)));
     return PeerNames.oneOf(peer, hosts);
   }
 }

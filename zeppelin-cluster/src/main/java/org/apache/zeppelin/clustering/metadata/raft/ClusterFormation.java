@@ -21,6 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
@@ -115,7 +116,7 @@ final class ClusterFormation implements AutoCloseable {
   void listen() {
     if (listener == null) {
       InetSocketAddress address =
-          new InetSocketAddress(settings.bindAddress(), RaftOptions.port(settings.serverId()));
+          new InetSocketAddress(settings.bindAddress(), Membership.port(settings.serverId()));
       try {
         listener = channels.open(address).addService(new NoMetadata()).build().start();
       } catch (IOException e) {

@@ -66,8 +66,8 @@ public final class ForcedCluster {
   public ForcedCluster(Path directory, List<String> members, Instant now) {
     for (String server : members) {
       if (!Membership.isServer(server)
-          || RaftOptions.port(server) < 1
-          || RaftOptions.port(server) > Character.MAX_VALUE) {
+          || Membership.port(server) < 1
+          || Membership.port(server) > Character.MAX_VALUE) {
         throw new IllegalArgumentException("The member '" + server + "' is not host:port");
       }
     }

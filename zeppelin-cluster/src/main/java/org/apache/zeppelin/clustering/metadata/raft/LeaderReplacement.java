@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.ReplicationLevel;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -81,7 +82,7 @@ final class LeaderReplacement {
   }
 
   private static boolean refuses(String server) {
-    return new ConnectProbe(PROBE_MILLIS).probe(RaftOptions.host(server), RaftOptions.port(server))
+    return new ConnectProbe(PROBE_MILLIS).probe(Membership.host(server), Membership.port(server))
         == Probe.Outcome.REFUSED;
   }
 

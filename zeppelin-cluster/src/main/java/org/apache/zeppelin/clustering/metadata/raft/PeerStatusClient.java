@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.GroupInfoRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -174,8 +175,7 @@ final class PeerStatusClient {
   }
 
   private static boolean listens(String server) {
-    return new ConnectProbe(CONNECT_MILLIS)
-            .probe(RaftOptions.host(server), RaftOptions.port(server))
+    return new ConnectProbe(CONNECT_MILLIS).probe(Membership.host(server), Membership.port(server))
         == Probe.Outcome.ANSWERS;
   }
 

@@ -63,14 +63,6 @@ final class RaftOptions {
     return peers;
   }
 
-  static String host(String serverId) {
-    return serverId.substring(0, serverId.lastIndexOf(':'));
-  }
-
-  static int port(String serverId) {
-    return Integer.parseInt(serverId.substring(serverId.lastIndexOf(':') + 1));
-  }
-
   static RaftGroup group(String clusterName, Membership members) {
     return RaftGroup.valueOf(groupId(clusterName), peers(members));
   }
@@ -105,7 +97,7 @@ final class RaftOptions {
   }
 
   private static void network(RaftProperties properties, MetadataSettings settings) {
-    int port = port(settings.serverId());
+    int port = Membership.port(settings.serverId());
     GrpcConfigKeys.Server.setHost(properties, settings.bindAddress());
     GrpcConfigKeys.Server.setPort(properties, port);
     GrpcConfigKeys.Client.setHost(properties, settings.bindAddress());

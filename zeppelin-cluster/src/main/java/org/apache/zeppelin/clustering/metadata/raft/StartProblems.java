@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.OverlappingFileLockException;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
@@ -27,7 +28,7 @@ final class StartProblems {
    * @throws MetadataException if the port cannot be used
    */
   void checkPort() {
-    int port = RaftOptions.port(settings.serverId());
+    int port = Membership.port(settings.serverId());
     try (ServerSocket probe = new ServerSocket()) {
       // As gRPC does: connections that remain from an earlier run do not block the port.
       probe.setReuseAddress(true);
@@ -42,7 +43,7 @@ final class StartProblems {
         "zeppelin.cluster.addr names "
             + settings.serverId()
             + " for this server, but the server cannot listen on port "
-            + RaftOptions.port(settings.serverId())
+            + Membership.port(settings.serverId())
             + " of "
             + settings.bindAddress()
             + " ("

@@ -47,15 +47,9 @@ final class ClusterAddress {
 
   /** The servers on all other hosts. */
   List<String> resolved() {
-    return servers.stream().filter(s -> !unresolved.contains(host(s))).collect(Collectors.toList());
-  }
-
-  static String host(String server) {
-    return server.substring(0, server.lastIndexOf(':'));
-  }
-
-  static int port(String server) {
-    return Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
+    return servers.stream()
+        .filter(s -> !unresolved.contains(Membership.host(s)))
+        .collect(Collectors.toList());
   }
 
   /**
@@ -112,7 +106,7 @@ final class ClusterAddress {
     }
     List<String> unresolved =
         servers.stream()
-            .map(ClusterAddress::host)
+            .map(Membership::host)
             .distinct()
             .filter(resolves.negate())
             .collect(Collectors.toList());
@@ -127,14 +121,16 @@ final class ClusterAddress {
    * @throws InvalidSettingException if it is empty, and the name of this server has no address
    */
   String bind(String given) {
-    if (given.isEmpty() && unresolved.contains(host(self))) {
+    if (given.isEmpty() && unresolved.contains(Membership.host(self))) {
       throw new InvalidSettingException(
           SERVER,
           self,
-          "the name '" + host(self) + "' does not resolve, so this server cannot listen on it",
+          "the name '"
+              + Membership.host(self)
+              + "' does not resolve, so this server cannot listen on it",
           "correct the name, add it to DNS or to the hosts file, or set zeppelin.cluster.bind");
     }
-    return given.isEmpty() ? host(self) : given;
+    return given.isEmpty() ? Membership.host(self) : given;
   }
 
   private static void check(String addr, String entry, List<String> before) {
@@ -194,7 +190,7 @@ final class ClusterAddress {
       return server;
     }
     List<String> mine =
-        servers.stream().filter(s -> here.test(host(s))).collect(Collectors.toList());
+        servers.stream().filter(s -> here.test(Membership.host(s))).collect(Collectors.toList());
     if (mine.isEmpty()) {
       throw new InvalidSettingException(
           ADDR,

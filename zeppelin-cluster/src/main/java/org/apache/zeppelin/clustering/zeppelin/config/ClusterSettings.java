@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.login.LoginSettings;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
@@ -104,10 +105,10 @@ public final class ClusterSettings {
     this.zeppelin = zeppelin;
     this.address = ClusterAddress.read(reader);
     this.webPort = webPort;
-    String ownHost = ClusterAddress.host(address.self());
+    String ownHost = Membership.host(address.self());
     this.bind = address.bind(reader.text("zeppelin.cluster.bind", ""));
     int port = reader.whole("zeppelin.cluster.service.port", 0, 0);
-    this.servicePort = port == 0 ? ClusterAddress.port(address.self()) + SERVICE_PORT_OFFSET : port;
+    this.servicePort = port == 0 ? Membership.port(address.self()) + SERVICE_PORT_OFFSET : port;
     this.labels = reader.words("zeppelin.cluster.labels");
     this.weight = reader.decimal("zeppelin.cluster.weight", 1.0);
     this.maxProcesses = reader.whole("zeppelin.cluster.processes.max", 0, 0);
@@ -266,7 +267,7 @@ public final class ClusterSettings {
 
   /** Host name that other servers use to connect to this one. */
   public String ownHost() {
-    return ClusterAddress.host(address.self());
+    return Membership.host(address.self());
   }
 
   public String bind() {

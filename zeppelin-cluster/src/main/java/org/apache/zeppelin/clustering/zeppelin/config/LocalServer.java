@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
@@ -48,7 +49,7 @@ public final class LocalServer {
       String id = ClusterAddress.read(new SettingReader(zeppelin)).self();
       return Map.of(
           "id", id,
-          "urls", urls(zeppelin, ClusterAddress.host(id)),
+          "urls", urls(zeppelin, Membership.host(id)),
           "certificates", certificates(zeppelin));
     } catch (IOException | GeneralSecurityException e) {
       return Map.of("problem", "zeppelin.ssl.keystore.path cannot be read: " + e);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.security.SecuritySettings.Kind;
 
@@ -99,7 +100,7 @@ final class SecurityReader {
       return false;
     }
     List<String> outside =
-        Stream.concat(Stream.of(bind), servers.stream().map(ClusterAddress::host))
+        Stream.concat(Stream.of(bind), servers.stream().map(Membership::host))
             .filter(host -> !loopback(plain(host)))
             .distinct()
             .collect(Collectors.toList());

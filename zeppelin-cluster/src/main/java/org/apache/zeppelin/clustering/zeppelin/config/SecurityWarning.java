@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 
 /** The warning for a server whose ports need no authentication. */
@@ -10,7 +11,7 @@ public final class SecurityWarning {
 
   public static String warning(ClusterSettings settings) {
     return "The ports "
-        + ClusterAddress.port(settings.self())
+        + Membership.port(settings.self())
         + " and "
         + settings.servicePort()
         + " on "

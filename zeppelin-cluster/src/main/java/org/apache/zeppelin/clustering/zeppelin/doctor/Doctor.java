@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.security.ClusterTls;
@@ -148,21 +149,17 @@ public final class Doctor {
 
   private void ports(ClusterSettings settings, PeerChecks peers) throws IOException {
     OwnChecks own = new OwnChecks(findings);
-    int offset = settings.servicePort() - port(settings.self());
+    int offset = settings.servicePort() - Membership.port(settings.self());
     String scheme = settings.zeppelin().useSsl() ? "https://" : "http://";
     for (String server : settings.servers()) {
-      String host = server.substring(0, server.lastIndexOf(':'));
+      String host = Membership.host(server);
       if (server.equals(settings.self())) {
-        own.port(probe, settings.bind(), port(server));
+        own.port(probe, settings.bind(), Membership.port(server));
         own.port(probe, settings.bind(), settings.servicePort());
       } else if (settings.resolvedServers().contains(server)) {
-        peers.ports(host, port(server), port(server) + offset);
+        peers.ports(host, Membership.port(server), Membership.port(server) + offset);
         peers.clock(scheme + host + ":" + settings.webPort());
       }
     }
-  }
-
-  private static int port(String server) {
-    return Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
   }
 }

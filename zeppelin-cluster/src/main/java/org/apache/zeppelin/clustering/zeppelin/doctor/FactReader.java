@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
@@ -61,7 +62,7 @@ final class FactReader {
   private Map<String, String> addresses() throws UnknownHostException {
     Map<String, String> addresses = new TreeMap<>();
     for (String server : settings.resolvedServers()) {
-      String host = server.substring(0, server.lastIndexOf(':'));
+      String host = Membership.host(server);
       addresses.put(host, InetAddress.getByName(host).getHostAddress());
     }
     return addresses;

@@ -93,7 +93,7 @@ public class FailedAppendTest {
                             .setLogData(ByteString.copyFromUtf8("nonsense"))))
             .build();
     ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", RaftOptions.port(follower.serverId()))
+        NettyChannelBuilder.forAddress("127.0.0.1", Membership.port(follower.serverId()))
             .usePlaintext()
             .build();
     try {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.RecordingListener;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Test;
@@ -145,7 +146,7 @@ public class StorageTest extends StorageServers {
     TestCluster cluster = cluster(1, 1_000_000);
     String id = cluster.ids().get(0);
     try (ServerSocket taken =
-        new ServerSocket(RaftOptions.port(id), 1, InetAddress.getLoopbackAddress())) {
+        new ServerSocket(Membership.port(id), 1, InetAddress.getLoopbackAddress())) {
       assertDoesNotStart(cluster, "zeppelin.cluster.addr", id, "port " + taken.getLocalPort());
     }
     commit(cluster.start(id), put("note/a", "x"));
