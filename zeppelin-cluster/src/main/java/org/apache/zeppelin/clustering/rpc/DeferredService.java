@@ -72,11 +72,7 @@ public final class DeferredService implements ClusterService.Iface {
   }
 
   private AdminCalls admin() throws UnavailableException {
-    AdminCalls present = admin;
-    if (present == null) {
-      throw starting();
-    }
-    return present;
+    return Optional.ofNullable(admin).orElseThrow(this::starting);
   }
 
   private UnavailableException starting() {
@@ -95,11 +91,7 @@ public final class DeferredService implements ClusterService.Iface {
   }
 
   private Parts parts() throws UnavailableException {
-    Parts present = parts;
-    if (present == null) {
-      throw starting();
-    }
-    return present;
+    return Optional.ofNullable(parts).orElseThrow(this::starting);
   }
 
   private ClusterManagerService.Iface service() throws UnavailableException {

@@ -31,7 +31,7 @@ final class LeaderRequests {
 
   private final RaftChannels channels;
   private final RaftPeerId self;
-  private final MemberChanges.Leader local;
+  private final RaftNode local;
   private final LongSupplier nanoTicker;
   private final AtomicLong calls = new AtomicLong();
 
@@ -40,8 +40,7 @@ final class LeaderRequests {
     RaftClientRequest to(long id, RaftPeerId leader);
   }
 
-  LeaderRequests(
-      RaftChannels channels, RaftPeerId self, MemberChanges.Leader local, LongSupplier nanoTicker) {
+  LeaderRequests(RaftChannels channels, RaftPeerId self, RaftNode local, LongSupplier nanoTicker) {
     this.channels = channels;
     this.self = self;
     this.local = local;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +10,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -32,16 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class MemberChanges implements Members {
 
-  /** The Raft server of this JVM, which may be the leader. */
-  interface Leader {
-    RaftClientReply change(RaftClientRequest request) throws IOException;
-
-    /** Null if no leader is known. */
-    RaftPeerId leader();
-
-    OwnIdentity identity();
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
   private static final long CHANGE_MILLIS = 30_000;
   private static final long RELIEVE_MILLIS = 10_000;
@@ -50,7 +37,7 @@ final class MemberChanges implements Members {
   private final LeaderRequests requests;
   private final RaftGroupId group;
   private final CurrentMembers membership;
-  private final Leader local;
+  private final RaftNode local;
   private final Predicate<String> present;
   private final PeerStatusClient statusClient;
   private final Runnable confirm;
@@ -65,7 +52,7 @@ final class MemberChanges implements Members {
       RaftChannels channels,
       RaftGroupId group,
       CurrentMembers membership,
-      Leader local,
+      RaftNode local,
       Predicate<String> present,
       PeerStatusClient statusClient,
       Runnable confirm,

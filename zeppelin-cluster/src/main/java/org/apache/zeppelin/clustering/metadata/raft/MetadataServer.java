@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
@@ -25,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
+import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -76,7 +79,12 @@ public final class MetadataServer implements AutoCloseable {
   private final ExecutorService answering = DaemonThreads.pool("metadata-answer", CALLBACK_THREADS);
   private final ScheduledExecutorService clock = DaemonThreads.scheduler("metadata-clock");
   private final AppliedState appliedState = new AppliedState(callbacks);
-  private final MetadataRequests requests;
+  private final RaftClientRpc rpc;
+  private final PeerClient peers;
+  private final LeaderRouter router;
+  private final Writes writes;
+  private final Reads reads;
+  private final RaftMetadata metadata;
   private final LeaderReplacement replacement;
   private final CommitBroadcaster news;
   private Life life = Life.NEW;
@@ -116,18 +124,32 @@ public final class MetadataServer implements AutoCloseable {
             membershipMonitor::gone,
             reachability::missing,
             statusClient::conflict);
-    requests =
-        new MetadataRequests(
+    rpc = channels.client(membership.members());
+    peers = new PeerClient(settings, membership, node::submit, rpc, this::identity);
+    router =
+        new LeaderRouter(
             settings,
-            node,
             membership,
-            channels.client(membership.members()),
+            peers,
+            node::leader,
             unavailability,
-            appliedState,
-            this::status,
-            () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads),
+            System::nanoTime,
             callbacks,
             clock);
+    writes = new Writes(settings, router, clock);
+    reads = new Reads(settings, node, membership, router, peers, appliedState, clock);
+    metadata =
+        new RaftMetadata(
+            settings.serverId(),
+            this::status,
+            unavailability,
+            appliedState,
+            writes,
+            new FormatGate(appliedState, reads::current, settings.requestTimeoutMillis() / 2),
+            reads,
+            new LeaderClient(
+                router, reads, () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads)),
+            new OperationMetrics(System::nanoTime));
     changes =
         new MemberChanges(
             settings,
@@ -148,7 +170,7 @@ public final class MetadataServer implements AutoCloseable {
             membership::others,
             server -> node.appenders().tellIfItHas(server, node.committed()),
             COMMITS_MILLIS);
-    replacement = new LeaderReplacement(settings, node, membership, requests.peers(), reachability);
+    replacement = new LeaderReplacement(settings, node, membership, peers, reachability);
   }
 
   /**
@@ -193,7 +215,7 @@ public final class MetadataServer implements AutoCloseable {
       node.identity().begin(StartupDecision.identity(join, first));
     }
     role = new LeaderRole(duties, node::leadingTerm);
-    answers = new LeaderAnswers(answering, role, requests.reads()::confirm, appliedState::reached);
+    answers = new LeaderAnswers(answering, role, reads::confirm, appliedState::reached);
     node.start(
         new ReplicatedMachine(
             settings.format(),
@@ -291,7 +313,7 @@ public final class MetadataServer implements AutoCloseable {
 
   /** The replicated map. Works until this server is closed. */
   public RaftMetadata metadata() {
-    return requests.metadata();
+    return metadata;
   }
 
   /** Whether calls with this certificate are accepted, because it is that of a member. */
@@ -340,7 +362,7 @@ public final class MetadataServer implements AutoCloseable {
     public void leadershipMayHaveMoved() {
       role.notice();
       replacement.moved();
-      requests.leadershipMayHaveMoved();
+      router.moved();
     }
 
     @Override
@@ -394,7 +416,14 @@ public final class MetadataServer implements AutoCloseable {
     }
     appliedState.close();
     clock.shutdownNow();
-    requests.close();
+    writes.close();
+    peers.close();
+    router.close();
+    try {
+      rpc.close();
+    } catch (IOException e) {
+      LOG.debug("Connections to other servers not closed", e);
+    }
     callbacks.shutdown();
     answering.shutdown();
     LOG.info("Metadata closed server={}", settings.serverId());

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts and stops the Raft server of this JVM. If the start fails, the message says what to do.
  */
-final class RaftNode implements MemberChanges.Leader {
+final class RaftNode {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final long CLOSE_MILLIS = 10_000;
@@ -63,8 +63,7 @@ final class RaftNode implements MemberChanges.Leader {
     identity = new OwnIdentity(home, () -> log == null ? home.hasLog() : !logIsEmpty());
   }
 
-  @Override
-  public OwnIdentity identity() {
+  OwnIdentity identity() {
     return identity;
   }
 
@@ -143,8 +142,7 @@ final class RaftNode implements MemberChanges.Leader {
     return present == null ? null : present.get();
   }
 
-  @Override
-  public RaftClientReply change(RaftClientRequest request) throws IOException {
+  RaftClientReply change(RaftClientRequest request) throws IOException {
     return request instanceof SetConfigurationRequest
         ? server.setConfiguration((SetConfigurationRequest) request)
         : server.transferLeadership((TransferLeadershipRequest) request);
@@ -159,8 +157,8 @@ final class RaftNode implements MemberChanges.Leader {
     }
   }
 
-  @Override
-  public RaftPeerId leader() {
+  /** Null if no leader is known. */
+  RaftPeerId leader() {
     DivisionInfo current = info;
     return current == null || !current.isAlive() ? null : current.getLeaderId();
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -93,11 +94,8 @@ final class Writes {
     return checked(new Request(id, commands), (request, bytes) -> alone(request));
   }
 
-  private interface Way {
-    CompletableFuture<Result> go(Request request, int bytes);
-  }
-
-  private CompletableFuture<Result> checked(Request request, Way way) {
+  private CompletableFuture<Result> checked(
+      Request request, BiFunction<Request, Integer, CompletableFuture<Result>> way) {
     int bytes;
     try {
       bytes = length(request);
@@ -105,7 +103,7 @@ final class Writes {
       return CompletableFuture.failedFuture(
           new MetadataException("The metadata request cannot be committed: " + e.getMessage(), e));
     }
-    return way.go(request, bytes);
+    return way.apply(request, bytes);
   }
 
   private int length(Request request) {
