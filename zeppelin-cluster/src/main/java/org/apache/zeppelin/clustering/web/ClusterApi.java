@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
@@ -24,8 +23,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.wire.Load;
-import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /**
@@ -118,41 +115,9 @@ public final class ClusterApi {
     Optional<RemainingWork> left =
         drained ? Optional.of(RemainingWork.read(metadata)) : Optional.empty();
     Membership members = metadata.status().members();
-    return views.stream().map(view -> json(view, members, left)).collect(Collectors.toList());
-  }
-
-  /** Returns null for a server that was removed from the members but still runs. */
-  private static String role(String server, Membership members) {
-    if (members.votes(server)) {
-      return "voter";
-    }
-    return members.contains(server) ? "listener" : null;
-  }
-
-  static ServerJson json(ServerView server, Membership members, Optional<RemainingWork> all) {
-    Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
-    return new ServerJson(
-        server.id(),
-        server.host(),
-        server.webPort(),
-        server.state().name(),
-        role(server.id(), members),
-        server.leader(),
-        time(server.startTimeMillis()),
-        time(server.heartbeatMillis()),
-        load.getCpuCapacity(),
-        load.getCpuUsed(),
-        load.getMemoryCapacity(),
-        load.getMemoryUsed(),
-        server.processes(),
-        server.drain().map(drain -> drain.name().toLowerCase(Locale.ROOT)).orElse(null),
-        all.filter(l -> server.drain().isPresent())
-            .map(
-                l ->
-                    new ServerJson.Remaining(
-                        l.notes(server.id()), l.processes(server.id()), server.runs()))
-            .orElse(null),
-        load.isSetNotes() ? new ServerJson.Notes(load.getNotes()) : null);
+    return views.stream()
+        .map(view -> new ServerJson(view, members, left))
+        .collect(Collectors.toList());
   }
 
   /** Formats a time as ISO-8601 in UTC. Returns null for 0, which means unknown. */
@@ -179,37 +144,8 @@ public final class ClusterApi {
     List<ServerLoad> loads = servers.loads().getServers();
     return entries().stream()
         .filter(entry -> shown.test(entry.getValue().getProcess()))
-        .map(entry -> json(entry, loads))
+        .map(entry -> new ProcessJson(entry, loads))
         .collect(Collectors.toList());
-  }
-
-  static ProcessJson json(Entry entry, List<ServerLoad> loads) {
-    ProcessEntry process = entry.getValue().getProcess();
-    ProcessLiveness liveness =
-        new ProcessLiveness(process.getInterpreterGroupId(), entry.getEpoch());
-    long heard = 0;
-    TreeSet<String> attached = new TreeSet<>();
-    for (ServerLoad load : loads) {
-      if (load.getProcesses().contains(liveness)) {
-        heard = load.getHeardMillis();
-      }
-      if (load.isSetAttached() && load.getAttached().contains(liveness)) {
-        attached.add(load.getServer());
-      }
-    }
-    return new ProcessJson(
-        process.getInterpreterGroupId(),
-        process.getSettingName(),
-        process.getManager(),
-        process.getHost(),
-        process.getPort(),
-        process.getPid(),
-        entry.getEpoch(),
-        process.getState().name(),
-        time(process.getStartTimeMillis()),
-        time(heard),
-        List.copyOf(attached),
-        process.getWebUrl());
   }
 
   private List<Entry> entries() {

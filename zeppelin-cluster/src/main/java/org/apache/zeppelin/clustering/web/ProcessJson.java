@@ -2,6 +2,11 @@
 package org.apache.zeppelin.clustering.web;
 
 import java.util.List;
+import java.util.TreeSet;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /**
  * An interpreter process in the answer to {@code GET /api/cluster/processes}. The fields are
@@ -10,50 +15,55 @@ import java.util.List;
 final class ProcessJson {
   final String interpreterGroupId;
   final String setting;
+
+  /** Id of the manager. */
   final String server;
+
+  /** Null while the process starts. */
   final String host;
+
   final int port;
   final long pid;
   final long epoch;
   final String state;
+
+  /** ISO-8601 in UTC, by the manager's clock; null while the process starts. */
   final String startTime;
+
+  /** Time of the latest heartbeat that listed the process, by the leader's clock; null if none. */
   final String heartbeat;
+
+  /** Ids of the servers that use the process, which can include the manager. */
   final List<String> attached;
+
+  /** Web page of the process, such as the Spark UI; null if it has none. */
   final String webUrl;
 
-  /**
-   * @param server id of the manager
-   * @param host null while the process starts
-   * @param startTime ISO-8601 in UTC, by the manager's clock; null while the process starts
-   * @param heartbeat time of the latest heartbeat that listed the process, by the leader's clock;
-   *     null if there was none
-   * @param attached ids of the servers that use the process, which can include the manager
-   * @param webUrl web page of the process, such as the Spark UI; null if it has none
-   */
-  ProcessJson(
-      String interpreterGroupId,
-      String setting,
-      String server,
-      String host,
-      int port,
-      long pid,
-      long epoch,
-      String state,
-      String startTime,
-      String heartbeat,
-      List<String> attached,
-      String webUrl) {
-    this.interpreterGroupId = interpreterGroupId;
-    this.setting = setting;
-    this.server = server;
-    this.host = host;
-    this.port = port;
-    this.pid = pid;
-    this.epoch = epoch;
-    this.state = state;
-    this.startTime = startTime;
-    this.heartbeat = heartbeat;
-    this.attached = List.copyOf(attached);
-    this.webUrl = webUrl;
+  ProcessJson(Entry entry, List<ServerLoad> loads) {
+    ProcessEntry process = entry.getValue().getProcess();
+    ProcessLiveness liveness =
+        new ProcessLiveness(process.getInterpreterGroupId(), entry.getEpoch());
+    long heard = 0;
+    TreeSet<String> using = new TreeSet<>();
+    for (ServerLoad load : loads) {
+      if (load.getProcesses().contains(liveness)) {
+        heard = load.getHeardMillis();
+      }
+      if (load.isSetAttached() && load.getAttached().contains(liveness)) {
+        using.add(load.getServer());
+      }
+    }
+    this.interpreterGroupId = process.getInterpreterGroupId();
+    this.setting = process.getSettingName();
+    this.server = process.getManager();
+    this.host = process.getHost();
+    this.port = process.getPort();
+    this.pid = process.getPid();
+    this.epoch = entry.getEpoch();
+    this.state = process.getState().name();
+    this.startTime = ClusterApi.time(process.getStartTimeMillis());
+    this.heartbeat = ClusterApi.time(heard);
+    this.attached = List.copyOf(using);
+    this.webUrl = process.getWebUrl();
   }
 }

@@ -1,72 +1,76 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.servers.RemainingWork;
+import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 
 /** A server in the answer to {@code GET /api/cluster/servers}. The fields are written as JSON. */
 final class ServerJson {
   final String id;
   final String host;
+
+  /** Of the web interface; 0 if the server has never joined. */
   final int port;
+
   final String state;
+
+  /** "voter" or "listener"; null for a server that was removed from the members but still runs. */
   final String role;
+
   final boolean leader;
+
+  /** ISO-8601 in UTC, by the server's own clock; null if unknown. */
   final String startTime;
+
+  /** ISO-8601 in UTC, by the leader's clock; null if unknown. */
   final String heartbeat;
+
+  /** Thousandths of a core. */
   final long cpuCapacity;
+
   final long cpuUsed;
+
+  /** Bytes. */
   final long memoryCapacity;
+
   final long memoryUsed;
   final int processes;
+
+  /** How the drain treats interpreter processes, "stay" or "restart"; null without a drain. */
   final String drain;
+
+  /** Work that remains on the server; null if the server is not drained. */
   final Remaining left;
+
+  /** On the disk of the server; null if the servers share a storage, or if unknown. */
   final Notes notes;
 
-  /**
-   * @param port of the web interface; 0 if the server has never joined
-   * @param role voter, listener, or null for a server that was removed
-   * @param startTime ISO-8601 in UTC, by the server's own clock; null if unknown
-   * @param heartbeat ISO-8601 in UTC, by the leader's clock; null if unknown
-   * @param cpuCapacity thousandths of a core
-   * @param memoryCapacity bytes
-   * @param drain how the drain treats interpreter processes, "stay" or "restart"; null if the
-   *     server is not drained
-   * @param left work that remains on the server; null if the server is not drained
-   * @param notes on the disk of the server; null if the servers share a storage, or if unknown
-   */
-  ServerJson(
-      String id,
-      String host,
-      int port,
-      String state,
-      String role,
-      boolean leader,
-      String startTime,
-      String heartbeat,
-      long cpuCapacity,
-      long cpuUsed,
-      long memoryCapacity,
-      long memoryUsed,
-      int processes,
-      String drain,
-      Remaining left,
-      Notes notes) {
-    this.id = id;
-    this.host = host;
-    this.port = port;
-    this.state = state;
-    this.role = role;
-    this.leader = leader;
-    this.startTime = startTime;
-    this.heartbeat = heartbeat;
-    this.cpuCapacity = cpuCapacity;
-    this.cpuUsed = cpuUsed;
-    this.memoryCapacity = memoryCapacity;
-    this.memoryUsed = memoryUsed;
-    this.processes = processes;
-    this.drain = drain;
-    this.left = left;
-    this.notes = notes;
+  ServerJson(ServerView server, Membership members, Optional<RemainingWork> work) {
+    Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
+    this.id = server.id();
+    this.host = server.host();
+    this.port = server.webPort();
+    this.state = server.state().name();
+    this.role = members.votes(id) ? "voter" : members.contains(id) ? "listener" : null;
+    this.leader = server.leader();
+    this.startTime = ClusterApi.time(server.startTimeMillis());
+    this.heartbeat = ClusterApi.time(server.heartbeatMillis());
+    this.cpuCapacity = load.getCpuCapacity();
+    this.cpuUsed = load.getCpuUsed();
+    this.memoryCapacity = load.getMemoryCapacity();
+    this.memoryUsed = load.getMemoryUsed();
+    this.processes = server.processes();
+    this.drain = server.drain().map(kind -> kind.name().toLowerCase(Locale.ROOT)).orElse(null);
+    this.left =
+        drain == null || work.isEmpty()
+            ? null
+            : new Remaining(work.get().notes(id), work.get().processes(id), server.runs());
+    this.notes = load.isSetNotes() ? new Notes(load.getNotes()) : null;
   }
 
   /** State of the notes on the disk of a server. */

@@ -48,7 +48,7 @@ final class StatusProcesses {
 
   private static JsonObject json(
       ClusterStatus status, Entry entry, ProcessEntry process, Viewer viewer) {
-    JsonObject json = GSON.toJsonTree(ClusterApi.json(entry, status.loads())).getAsJsonObject();
+    JsonObject json = GSON.toJsonTree(new ProcessJson(entry, status.loads())).getAsJsonObject();
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }

@@ -35,7 +35,7 @@ final class StatusServers {
     JsonArray all = new JsonArray();
     for (ServerView server : status.servers()) {
       JsonObject json =
-          GSON.toJsonTree(ClusterApi.json(server, members, Optional.of(work))).getAsJsonObject();
+          GSON.toJsonTree(new ServerJson(server, members, Optional.of(work))).getAsJsonObject();
       if (!HealthSource.answers(server, status.majority(), unreachable)) {
         json.addProperty("state", ServerState.OFFLINE.name());
         long since =
