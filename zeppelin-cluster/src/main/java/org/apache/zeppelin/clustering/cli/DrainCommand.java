@@ -135,7 +135,7 @@ final class DrainCommand extends ClusterCommand {
       throws CommandException, InterruptedException {
     for (Json each : client.servers()) {
       if (each.get("id").text().equals(id) && each.get("state").text().equals("DRAINING")) {
-        return Remaining.of(each);
+        return new Remaining(each);
       }
     }
     throw new CommandException(

@@ -14,23 +14,15 @@ final class Remaining {
   private final long processes;
   private final long runs;
 
-  private Remaining(boolean known, long notes, long processes, long runs) {
-    this.known = known;
-    this.notes = notes;
-    this.processes = processes;
-    this.runs = runs;
-  }
-
   /**
    * @param server an element of {@code GET servers}
    */
-  static Remaining of(Json server) {
+  Remaining(Json server) {
     Json left = server.get("left");
-    return new Remaining(
-        !left.isAbsent(),
-        left.get("notes").number(),
-        left.get("processes").number(),
-        left.get("runs").number());
+    this.known = !left.isAbsent();
+    this.notes = left.get("notes").number();
+    this.processes = left.get("processes").number();
+    this.runs = left.get("runs").number();
   }
 
   boolean nothing() {

@@ -109,7 +109,7 @@ final class RollingRestart {
     if (!server.get("state").text().equals("DRAINING")) {
       return fail("is not drained any more: it was stopped or restarted, or the drain cancelled");
     }
-    Remaining remaining = Remaining.of(server);
+    Remaining remaining = new Remaining(server);
     if (!remaining.nothing()) {
       return waiting(remaining.text());
     }

@@ -54,7 +54,7 @@ final class ServersCommand extends ReadCommand {
       case "ONLINE":
         return "up" + server.get("startTime").time().map(t -> span(t, now)).orElse("");
       case "DRAINING":
-        return Remaining.of(server).text();
+        return new Remaining(server).text();
       case "OFFLINE":
         return "does not answer"
             + server.get("since").time().map(t -> ", last" + span(t, now) + " ago").orElse("");

@@ -15,16 +15,12 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
  * Selects the notes that a user could read at the time of a state of the metadata. Used only to
  * show this same state while the latest permissions cannot be read.
  */
-final class KnownReaders implements ClusterApi.Readers {
+final class KnownReaders {
 
-  private final MetadataView view;
+  private KnownReaders() {}
 
-  KnownReaders(MetadataView view) {
-    this.view = view;
-  }
-
-  @Override
-  public Collection<String> readable(Collection<String> noteIds, Set<String> names) {
+  static Collection<String> readable(
+      MetadataView view, Collection<String> noteIds, Set<String> names) {
     return noteIds.stream()
         .filter(
             id ->

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,9 @@ final class LogStep {
   final long index;
   final long timeMillis;
   private final Map<String, Change> changes = new LinkedHashMap<>();
-  private final List<Ended> ended = new ArrayList<>();
+
+  /** Why a session has ended, by its server. */
+  private final Map<String, String> ended = new HashMap<>();
 
   /** The change of an entry. Immutable. */
   static final class Change {
@@ -30,17 +32,6 @@ final class LogStep {
       this.key = key;
       this.before = before;
       this.after = after;
-    }
-  }
-
-  /** The end of a server's session. Immutable. */
-  static final class Ended {
-    final String server;
-    final String reason;
-
-    private Ended(String server, String reason) {
-      this.server = server;
-      this.reason = reason;
     }
   }
 
@@ -73,7 +64,7 @@ final class LogStep {
   }
 
   void ended(Session session, String reason) {
-    ended.add(new Ended(session.getOwner(), reason));
+    ended.putIfAbsent(session.getOwner(), reason);
   }
 
   List<Change> changes(String prefix) {
@@ -96,6 +87,6 @@ final class LogStep {
 
   /** Returns why the session of the server has ended; empty if it has not. */
   Optional<String> ended(String server) {
-    return ended.stream().filter(e -> e.server.equals(server)).map(e -> e.reason).findFirst();
+    return Optional.ofNullable(ended.get(server));
   }
 }

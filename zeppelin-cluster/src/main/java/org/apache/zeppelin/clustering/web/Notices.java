@@ -63,7 +63,7 @@ public final class Notices {
    */
   public boolean receive(String text, long sinceMillis) {
     Notice received = new Notice(text, sinceMillis);
-    return latest.getAndUpdate(old -> received.isAfter(old) ? received : old).isBefore(received);
+    return received.isAfter(latest.getAndUpdate(old -> received.isAfter(old) ? received : old));
   }
 
   /** Sends the notice, or its removal, to a server that has joined or returned. Blocks. */
@@ -157,10 +157,6 @@ public final class Notices {
 
     private boolean isAfter(Notice other) {
       return sinceMillis > other.sinceMillis;
-    }
-
-    private boolean isBefore(Notice other) {
-      return other.isAfter(this);
     }
   }
 

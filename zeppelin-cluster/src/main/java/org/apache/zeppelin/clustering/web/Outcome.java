@@ -5,6 +5,7 @@ package org.apache.zeppelin.clustering.web;
 final class Outcome {
 
   static final Outcome DONE = done("", null);
+  static final Outcome NOT_LOGGED_IN = new Outcome(401, "UNAUTHORIZED", "Log in first", null);
 
   final int status;
   final String name;

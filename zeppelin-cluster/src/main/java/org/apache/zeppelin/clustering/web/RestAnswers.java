@@ -61,7 +61,7 @@ public final class RestAnswers {
     if (file.isPresent()) {
       return file.get();
     }
-    Optional<Rights.Refusal> refusal = rights.refusal(method, path, asker);
+    Optional<Outcome> refusal = rights.refusal(method, path, asker);
     if (refusal.isPresent()) {
       LOGGER.warn(
           "Request refused method={} path=/cluster/{} user={} reason={}",
@@ -69,7 +69,7 @@ public final class RestAnswers {
           path,
           asker.name(),
           refusal.get().message);
-      return answer(refusal.get().status, refusal.get().name, refusal.get().message, null);
+      return answer(refusal.get());
     }
     if (RunRequests.concerns(path)) {
       return runs(method, path, query, content, asker);
@@ -154,7 +154,7 @@ public final class RestAnswers {
       return status
           .answer(path, query, asker, rights.administers(asker))
           .map(body -> answer(200, "OK", "", body))
-          .orElseGet(() -> answer(401, "UNAUTHORIZED", "Log in first", null));
+          .orElseGet(() -> answer(Outcome.NOT_LOGGED_IN));
     } catch (IllegalArgumentException e) {
       return answer(400, "BAD_REQUEST", e.getMessage(), null);
     } catch (IllegalStateException e) {

@@ -29,12 +29,12 @@ public final class Rights {
    *
    * @param path the path after {@code cluster/}
    */
-  Optional<Refusal> refusal(String method, String path, Asker asker) {
+  Optional<Outcome> refusal(String method, String path, Asker asker) {
     if (!asker.hasToLogIn()) {
       return Optional.empty();
     }
     if (!asker.loggedIn()) {
-      return Optional.of(new Refusal(401, "UNAUTHORIZED", "Log in first"));
+      return Optional.of(Outcome.NOT_LOGGED_IN);
     }
     // For runs, the permissions of each note decide.
     if (method.equals("GET") && FOR_USERS.contains(path)
@@ -44,9 +44,7 @@ public final class Rights {
       return Optional.empty();
     }
     return Optional.of(
-        new Refusal(
-            403,
-            "FORBIDDEN",
+        Outcome.forbidden(
             "User "
                 + asker.name()
                 + " may not "
@@ -64,18 +62,5 @@ public final class Rights {
   /** Returns the administrator as the subject of a sentence for other users. */
   static String administrator(Asker asker) {
     return asker.hasToLogIn() ? "administrator " + asker.name() : "an administrator";
-  }
-
-  /** The answer to a refused call. Immutable. */
-  static final class Refusal {
-    final int status;
-    final String name;
-    final String message;
-
-    Refusal(int status, String name, String message) {
-      this.status = status;
-      this.name = name;
-      this.message = message;
-    }
   }
 }

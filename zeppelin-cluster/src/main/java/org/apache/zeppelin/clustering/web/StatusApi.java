@@ -225,7 +225,7 @@ public final class StatusApi {
   private Collection<String> readable(
       Set<String> noteIds, Set<String> names, ClusterStatus status) {
     if (!status.majority()) {
-      return new KnownReaders(status.metadata()).readable(noteIds, names);
+      return KnownReaders.readable(status.metadata(), noteIds, names);
     }
     try {
       return readers.readable(noteIds, names);

@@ -30,7 +30,6 @@ import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
-import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
 import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
@@ -159,7 +158,7 @@ final class Gateways implements AutoCloseable {
                     this::path,
                     path -> joined.await().tree().local().noteAt(path)),
                 new Rights(settings.adminRole()),
-                settings.insecure() ? SecurityWarning.warning(settings) : ""),
+                settings.securityWarning().orElse("")),
             clientSessions,
             () -> joined.await().openNotes().requests(),
             () -> joined.await().noteRuns().coordinator(),

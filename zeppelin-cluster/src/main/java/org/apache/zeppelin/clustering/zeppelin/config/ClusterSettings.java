@@ -433,11 +433,23 @@ public final class ClusterSettings {
   }
 
   /**
-   * Returns true if other machines can reach this server's ports and no authentication is
-   * configured.
+   * Empty unless other machines can reach this server's ports and no authentication is configured.
    */
-  public boolean insecure() {
-    return insecure;
+  public Optional<String> securityWarning() {
+    if (!insecure) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The ports "
+            + Membership.port(self())
+            + " and "
+            + servicePort
+            + " on "
+            + bind
+            + " need no authentication ("
+            + SecuritySettings.INSECURE
+            + " is true). Every client that reaches them can run code on this server. Allow access"
+            + " only from a trusted network");
   }
 
   /** The role of Zeppelin's users that may change the cluster. */

@@ -47,7 +47,6 @@ import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
-import org.apache.zeppelin.clustering.zeppelin.config.SecurityWarning;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -202,9 +201,7 @@ public final class ClusterServices {
         release);
     settings.warnings().forEach(LOGGER::warn);
     settings.unresolvedNames().forEach(LOGGER::warn);
-    if (settings.insecure()) {
-      LOGGER.warn(SecurityWarning.warning(settings));
-    }
+    settings.securityWarning().ifPresent(LOGGER::warn);
     // Before the waits below: a server that waits can be stopped at once.
     settings.drainFile().ifPresent(this::watchDrainFile);
     tls.ifPresent(ClusterTls::start);
