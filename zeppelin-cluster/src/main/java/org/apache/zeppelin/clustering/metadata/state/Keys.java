@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -40,6 +41,29 @@ public final class Keys {
 
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
+
+  /** The type of the values, by prefix. Each prefix ends with its only slash. */
+  private static final Map<String, EntryValue._Fields> KINDS =
+      Map.ofEntries(
+          Map.entry(SERVER_PREFIX, EntryValue._Fields.SERVER),
+          Map.entry(PROCESS_PREFIX, EntryValue._Fields.PROCESS),
+          Map.entry(NOTE_PREFIX, EntryValue._Fields.NOTE),
+          Map.entry(LOCK_PREFIX, EntryValue._Fields.LOCK),
+          Map.entry(PERMISSION_PREFIX, EntryValue._Fields.PERMISSION),
+          Map.entry(CREDENTIAL_PREFIX, EntryValue._Fields.CREDENTIAL),
+          Map.entry(LOGIN_PREFIX, EntryValue._Fields.LOGIN),
+          Map.entry(TICKET_PREFIX, EntryValue._Fields.TICKET),
+          Map.entry(FIRING_PREFIX, EntryValue._Fields.FIRING),
+          Map.entry(SETTING_PREFIX, EntryValue._Fields.SETTING),
+          Map.entry(REPOSITORY_PREFIX, EntryValue._Fields.REPOSITORY),
+          Map.entry(CONF_PREFIX, EntryValue._Fields.CONF),
+          Map.entry(CLIENT_SESSION_PREFIX, EntryValue._Fields.CLIENT_SESSION),
+          Map.entry(HELIUM_PREFIX, EntryValue._Fields.SETTING),
+          Map.entry(CONTENT_PREFIX, EntryValue._Fields.CONTENT),
+          Map.entry(STORE_PREFIX, EntryValue._Fields.STORE),
+          Map.entry(PATH_PREFIX, EntryValue._Fields.PATH),
+          Map.entry(DRAFT_PREFIX, EntryValue._Fields.PATH),
+          Map.entry(FILE_PREFIX, EntryValue._Fields.FILE));
 
   private Keys() {}
 
@@ -152,57 +176,8 @@ public final class Keys {
   }
 
   private static Optional<EntryValue._Fields> kindOf(String key) {
-    if (key == null) {
-      return Optional.empty();
-    }
-    if (key.startsWith(SERVER_PREFIX)) {
-      return Optional.of(EntryValue._Fields.SERVER);
-    }
-    if (key.startsWith(PROCESS_PREFIX)) {
-      return Optional.of(EntryValue._Fields.PROCESS);
-    }
-    if (key.startsWith(NOTE_PREFIX)) {
-      return Optional.of(EntryValue._Fields.NOTE);
-    }
-    if (key.startsWith(PERMISSION_PREFIX)) {
-      return Optional.of(EntryValue._Fields.PERMISSION);
-    }
-    if (key.startsWith(CREDENTIAL_PREFIX)) {
-      return Optional.of(EntryValue._Fields.CREDENTIAL);
-    }
-    if (key.startsWith(LOGIN_PREFIX)) {
-      return Optional.of(EntryValue._Fields.LOGIN);
-    }
-    if (key.startsWith(TICKET_PREFIX)) {
-      return Optional.of(EntryValue._Fields.TICKET);
-    }
-    if (key.startsWith(FIRING_PREFIX)) {
-      return Optional.of(EntryValue._Fields.FIRING);
-    }
-    if (key.startsWith(CLIENT_SESSION_PREFIX)) {
-      return Optional.of(EntryValue._Fields.CLIENT_SESSION);
-    }
-    if (key.startsWith(SETTING_PREFIX) || key.startsWith(HELIUM_PREFIX)) {
-      return Optional.of(EntryValue._Fields.SETTING);
-    }
-    if (key.startsWith(REPOSITORY_PREFIX)) {
-      return Optional.of(EntryValue._Fields.REPOSITORY);
-    }
-    if (key.startsWith(CONTENT_PREFIX)) {
-      return Optional.of(EntryValue._Fields.CONTENT);
-    }
-    if (key.startsWith(STORE_PREFIX)) {
-      return Optional.of(EntryValue._Fields.STORE);
-    }
-    if (key.startsWith(PATH_PREFIX) || key.startsWith(DRAFT_PREFIX)) {
-      return Optional.of(EntryValue._Fields.PATH);
-    }
-    if (key.startsWith(FILE_PREFIX)) {
-      return Optional.of(EntryValue._Fields.FILE);
-    }
-    if (key.startsWith(CONF_PREFIX)) {
-      return Optional.of(EntryValue._Fields.CONF);
-    }
-    return key.startsWith(LOCK_PREFIX) ? Optional.of(EntryValue._Fields.LOCK) : Optional.empty();
+    return key == null
+        ? Optional.empty()
+        : Optional.ofNullable(KINDS.get(key.substring(0, key.indexOf('/') + 1)));
   }
 }

@@ -11,17 +11,13 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
  */
 final class ProcessCounts {
 
-  private static final ProcessCounts NONE =
-      new ProcessCounts(SortedTree.empty(), SortedTree.empty());
+  private static final ProcessCounts NONE = new ProcessCounts(SortedTree.empty());
 
-  private final SortedTree<String, Integer> byManager;
-  private final SortedTree<String, SortedTree<String, Integer>> byManagerAndUser;
+  /** By manager, and by {@link #key} for each user. */
+  private final SortedTree<String, Integer> counts;
 
-  private ProcessCounts(
-      SortedTree<String, Integer> byManager,
-      SortedTree<String, SortedTree<String, Integer>> byManagerAndUser) {
-    this.byManager = byManager;
-    this.byManagerAndUser = byManagerAndUser;
+  private ProcessCounts(SortedTree<String, Integer> counts) {
+    this.counts = counts;
   }
 
   static ProcessCounts none() {
@@ -29,12 +25,16 @@ final class ProcessCounts {
   }
 
   int of(String manager) {
-    return count(byManager, manager);
+    return count(manager);
   }
 
   int of(String manager, String user) {
-    SortedTree<String, Integer> users = byManagerAndUser.get(manager);
-    return users == null ? 0 : count(users, user);
+    return count(key(manager, user));
+  }
+
+  /** The id of a server has no space. */
+  private static String key(String manager, String user) {
+    return manager + " " + user;
   }
 
   /**
@@ -51,22 +51,15 @@ final class ProcessCounts {
     }
     ProcessEntry process = entry.getValue().getProcess();
     String manager = process.getManager();
-    SortedTree<String, Integer> users = byManagerAndUser.get(manager);
-    users = counted(users == null ? SortedTree.empty() : users, process.getUserName(), more);
-    return new ProcessCounts(
-        counted(byManager, manager, more),
-        users.size() == 0
-            ? byManagerAndUser.remove(manager)
-            : byManagerAndUser.put(manager, users));
+    return counted(manager, more).counted(key(manager, process.getUserName()), more);
   }
 
-  private static SortedTree<String, Integer> counted(
-      SortedTree<String, Integer> counts, String key, int more) {
-    int count = count(counts, key) + more;
-    return count == 0 ? counts.remove(key) : counts.put(key, count);
+  private ProcessCounts counted(String key, int more) {
+    int count = count(key) + more;
+    return new ProcessCounts(count == 0 ? counts.remove(key) : counts.put(key, count));
   }
 
-  private static int count(SortedTree<String, Integer> counts, String key) {
+  private int count(String key) {
     Integer count = counts.get(key);
     return count == null ? 0 : count;
   }

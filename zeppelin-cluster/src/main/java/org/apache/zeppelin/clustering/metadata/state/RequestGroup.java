@@ -36,13 +36,9 @@ public final class RequestGroup {
     for (Command command : request.getCommands()) {
       switch (command.getSetField()) {
         case PUT:
-          keys.add(command.getPut().getKey());
-          break;
         case REMOVE:
-          keys.add(command.getRemove().getKey());
-          break;
         case COMPARE_AND_SET:
-          keys.add(command.getCompareAndSet().getKey());
+          CommandCheck.key(command).ifPresent(keys::add);
           break;
         case TREE:
           Optional<List<String>> ofNote = TreeRules.keys(command.getTree());
