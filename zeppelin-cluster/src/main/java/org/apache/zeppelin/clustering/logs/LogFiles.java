@@ -2,7 +2,7 @@
 package org.apache.zeppelin.clustering.logs;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +10,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
@@ -88,12 +87,8 @@ public final class LogFiles {
       // Zeppelin has begun a new file since the caller read the last part.
       from = 0;
     }
-    ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(MAX_BYTES, end - from));
-    channel.position(from);
-    while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-      continue;
-    }
-    byte[] part = Arrays.copyOf(buffer.array(), buffer.position());
+    int length = (int) Math.min(MAX_BYTES, end - from);
+    byte[] part = Channels.newInputStream(channel.position(from)).readNBytes(length);
     int begin = WholeCharacters.begin(part);
     int stop = WholeCharacters.end(part);
     if (stop <= begin) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransport;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
@@ -136,11 +137,7 @@ final class FragmentTransport extends TLayeredTransport {
       throw corrupted("The message ends before its last field");
     }
     getInnerTransport().readAll(header, 0, HEADER_BYTES);
-    int word =
-        (header[0] & 0xff) << 24
-            | (header[1] & 0xff) << 16
-            | (header[2] & 0xff) << 8
-            | (header[3] & 0xff);
+    int word = ByteBuffer.wrap(header).getInt();
     received = reading ? received : 0;
     reading = true;
     more = (word & MORE) != 0;
@@ -204,11 +201,7 @@ final class FragmentTransport extends TLayeredTransport {
   }
 
   private void send(int flag) throws TTransportException {
-    int word = length - HEADER_BYTES | flag;
-    output[0] = (byte) (word >> 24);
-    output[1] = (byte) (word >> 16);
-    output[2] = (byte) (word >> 8);
-    output[3] = (byte) word;
+    ByteBuffer.wrap(output).putInt(length - HEADER_BYTES | flag);
     int count = length;
     length = HEADER_BYTES;
     getInnerTransport().write(output, 0, count);

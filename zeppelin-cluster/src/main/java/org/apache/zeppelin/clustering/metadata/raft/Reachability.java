@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
@@ -152,18 +152,14 @@ final class Reachability {
   }
 
   private static boolean isHandshake(Throwable failure) {
-    return chain(failure).anyMatch(SSLException.class::isInstance);
-  }
-
-  private static Stream<Throwable> chain(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    return Throwables.getCausalChain(failure).stream().anyMatch(SSLException.class::isInstance);
   }
 
   /**
    * The reason for people. The message of gRPC is only "io exception"; its cause has the details.
    */
   static String reason(Throwable failure) {
-    Throwable deepest = chain(failure).reduce((outer, cause) -> cause).orElse(failure);
+    Throwable deepest = Throwables.getRootCause(failure);
     if (isHandshake(failure)) {
       return "the servers do not accept each other's certificates ("
           + deepest

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -277,14 +278,10 @@ final class ReplicatedMachine extends BaseStateMachine {
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
     LOG.debug("Log entry not written entry={}", failedEntry, cause);
-    Throwable first = cause;
-    while (first.getCause() != null) {
-      first = first.getCause();
-    }
     notices.stopped(
         new MetadataException(
             "The metadata log cannot be written ("
-                + first.getMessage()
+                + Throwables.getRootCause(cause).getMessage()
                 + "): check the disk, then restart this server",
             cause));
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.state;
 
+import java.util.Arrays;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
 import org.apache.zeppelin.clustering.shaded.thrift.TConfiguration;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -20,9 +21,7 @@ public final class Codec {
     try {
       TMemoryBuffer out = new TMemoryBuffer(256);
       struct.write(new TCompactProtocol(out));
-      byte[] bytes = new byte[out.length()];
-      System.arraycopy(out.getArray(), 0, bytes, 0, bytes.length);
-      return bytes;
+      return Arrays.copyOf(out.getArray(), out.length());
     } catch (TException e) {
       throw new IllegalArgumentException(
           "A " + struct.getClass().getSimpleName() + " is incomplete: " + e.getMessage(), e);
