@@ -2,10 +2,7 @@
 package org.apache.zeppelin.clustering.access;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 
 /** Applies the changes made to a copy of a map to the map itself. Pure functions. */
 public final class Edits {
@@ -21,18 +18,13 @@ public final class Edits {
   public static Map<String, String> onto(
       Map<String, String> copied, Map<String, String> edited, Map<String, String> present) {
     Map<String, String> result = new HashMap<>(present);
-    Set<String> keys = new HashSet<>(copied.keySet());
-    keys.addAll(edited.keySet());
-    for (String key : keys) {
-      String value = edited.get(key);
-      if (!Objects.equals(copied.get(key), value)) {
-        if (value == null) {
-          result.remove(key);
-        } else {
-          result.put(key, value);
-        }
-      }
-    }
+    copied.keySet().stream().filter(key -> !edited.containsKey(key)).forEach(result::remove);
+    edited.forEach(
+        (key, value) -> {
+          if (!value.equals(copied.get(key))) {
+            result.put(key, value);
+          }
+        });
     return result;
   }
 }

@@ -88,13 +88,6 @@ public final class PermissionImport {
     }
   }
 
-  private static boolean isLocked(Optional<Entry> entry) {
-    return entry
-        .map(e -> Permission.of(e.getValue().getPermission()))
-        .filter(FormerPermissions.LOCKED::equals)
-        .isPresent();
-  }
-
   /**
    * Gives locked notes the permissions that this server has for them.
    *
@@ -110,7 +103,7 @@ public final class PermissionImport {
       for (String noteId : noteIds) {
         Optional<Entry> entry = view.get(Keys.permission(noteId));
         Optional<Permission> present = entry.map(e -> Permission.of(e.getValue().getPermission()));
-        if (isLocked(entry)) {
+        if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
           former
               .unlocked(noteId)
               .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))

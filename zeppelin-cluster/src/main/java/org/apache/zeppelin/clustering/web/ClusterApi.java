@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
@@ -142,14 +141,10 @@ public final class ClusterApi {
 
   private List<ProcessJson> processes(Predicate<ProcessEntry> shown) {
     List<ServerLoad> loads = servers.loads().getServers();
-    return entries().stream()
+    return Blocking.await(metadata.list(Keys.PROCESS_PREFIX)).stream()
         .filter(entry -> shown.test(entry.getValue().getProcess()))
         .map(entry -> new ProcessJson(entry, loads))
         .collect(Collectors.toList());
-  }
-
-  private List<Entry> entries() {
-    return Blocking.await(metadata.list(Keys.PROCESS_PREFIX));
   }
 
   // For the cluster page of Zeppelin's old cluster mode.

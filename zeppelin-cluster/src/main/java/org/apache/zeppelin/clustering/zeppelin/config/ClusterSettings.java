@@ -174,10 +174,7 @@ public final class ClusterSettings {
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
-    this.drainFile =
-        Optional.of(reader.text("zeppelin.cluster.drain.file", ""))
-            .filter(file -> !file.isEmpty())
-            .map(Path.of(home)::resolve);
+    this.drainFile = reader.optional("zeppelin.cluster.drain.file").map(Path.of(home)::resolve);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
     this.names = reader.names();
   }

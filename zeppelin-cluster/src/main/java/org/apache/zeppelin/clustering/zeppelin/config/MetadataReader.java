@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
@@ -35,7 +34,7 @@ final class MetadataReader {
     return MetadataSettings.builder()
         .serverId(address.self())
         .servers(address.servers())
-        .membersFile(membersFile(reader, home))
+        .membersFile(reader.optional(MembersFile.SETTING).map(home::resolve).map(MembersFile::new))
         .bindAddress(bind)
         .storageDir(home.resolve(reader.text("zeppelin.cluster.dir", "cluster")))
         .clusterName(clusterName)
@@ -48,11 +47,5 @@ final class MetadataReader {
         .retryQueueMaxBytes(reader.number("zeppelin.cluster.retry.max.bytes", 16_777_216, 65_536))
         .format(format)
         .build();
-  }
-
-  private static Optional<MembersFile> membersFile(SettingReader reader, Path home) {
-    return Optional.of(reader.text(MembersFile.SETTING, ""))
-        .filter(name -> !name.isEmpty())
-        .map(name -> new MembersFile(home.resolve(name)));
   }
 }

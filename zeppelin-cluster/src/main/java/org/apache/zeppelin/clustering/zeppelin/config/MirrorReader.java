@@ -32,8 +32,8 @@ final class MirrorReader {
             url,
             branch,
             reader.text("zeppelin.cluster.mirror.user", "git"),
-            file(reader, PASSWORD).map(home::resolve),
-            file(reader, "zeppelin.cluster.mirror.ssh.config.file").map(home::resolve),
+            reader.optional(PASSWORD).map(home::resolve),
+            reader.optional("zeppelin.cluster.mirror.ssh.config.file").map(home::resolve),
             reader.number("zeppelin.cluster.mirror.interval.ms", 60_000, 100),
             reader.number("zeppelin.cluster.mirror.timeout.ms", 60_000, 1_000));
     if (url.isEmpty()) {
@@ -54,9 +54,5 @@ final class MirrorReader {
       throw SettingReader.wrong(BRANCH, branch, "a name such as main");
     }
     return Optional.of(settings);
-  }
-
-  private static Optional<String> file(SettingReader reader, String name) {
-    return Optional.of(reader.text(name, "")).filter(file -> !file.isEmpty());
   }
 }

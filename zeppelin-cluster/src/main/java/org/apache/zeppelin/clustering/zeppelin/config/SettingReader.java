@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -45,6 +46,11 @@ final class SettingReader {
     String variable = environment.isOfService(variable(name)) ? "" : variable(name);
     String value = configuration.getString(variable, name, otherwise);
     return value == null ? otherwise : value.trim();
+  }
+
+  /** Empty if the setting has no value. */
+  Optional<String> optional(String name) {
+    return Optional.of(text(name, "")).filter(value -> !value.isEmpty());
   }
 
   /** The default is false. */
