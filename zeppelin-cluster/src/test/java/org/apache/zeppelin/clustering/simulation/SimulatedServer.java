@@ -32,8 +32,9 @@ import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.probe.Probe;
-import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
+import org.apache.zeppelin.clustering.rpc.RpcSockets;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
@@ -41,10 +42,10 @@ import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.ResourceSample;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Network;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -78,14 +79,13 @@ final class SimulatedServer {
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
-    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000);
+    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
     LeaderSessions sessions = new LeaderSessions(settings, (to, port) -> probe(network, to));
     SimulatedMetadata metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
     ServerIdentity identity =
         new ServerIdentity(id, host, PORT, PORT, machine.nanos(), List.of(), RELEASE, 1, 0);
     Servers servers =
-        new Servers(
-            metadata, identity, settings, () -> new ResourceSample(1, 0, 1, 0), new ElapsedTime());
+        new Servers(metadata, identity, settings, () -> new Load(1, 0, 1, 0), new ElapsedTime());
     RetryQueue retries =
         new RetryQueue(
             MetadataSettings.builder()
@@ -96,7 +96,9 @@ final class SimulatedServer {
             metadata::commit);
     StorageFence fence = new StorageFence(metadata);
     fence.add(SimulatedFiles.ROOT);
-    Peers peers = new Peers(metadata, new RpcClients(RpcClientSettings.defaults()));
+    Peers peers =
+        new Peers(
+            metadata, new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime));
     SimulatedFiles store = new SimulatedFiles(fence);
     SimulatedTree list = new SimulatedTree(store.list(), this::listChanged);
     TreeFollower follower = new TreeFollower(metadata, list, true);

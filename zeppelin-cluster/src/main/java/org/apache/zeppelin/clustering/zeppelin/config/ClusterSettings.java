@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.login.LoginSettings;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
@@ -104,10 +105,10 @@ public final class ClusterSettings {
     this.zeppelin = zeppelin;
     this.address = ClusterAddress.read(reader);
     this.webPort = webPort;
-    String ownHost = ClusterAddress.host(address.self());
+    String ownHost = Membership.host(address.self());
     this.bind = address.bind(reader.text("zeppelin.cluster.bind", ""));
     int port = reader.whole("zeppelin.cluster.service.port", 0, 0);
-    this.servicePort = port == 0 ? ClusterAddress.port(address.self()) + SERVICE_PORT_OFFSET : port;
+    this.servicePort = port == 0 ? Membership.port(address.self()) + SERVICE_PORT_OFFSET : port;
     this.labels = reader.words("zeppelin.cluster.labels");
     this.weight = reader.decimal("zeppelin.cluster.weight", 1.0);
     this.maxProcesses = reader.whole("zeppelin.cluster.processes.max", 0, 0);
@@ -173,10 +174,7 @@ public final class ClusterSettings {
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
-    this.drainFile =
-        Optional.of(reader.text("zeppelin.cluster.drain.file", ""))
-            .filter(file -> !file.isEmpty())
-            .map(Path.of(home)::resolve);
+    this.drainFile = reader.optional("zeppelin.cluster.drain.file").map(Path.of(home)::resolve);
     this.valuesTimeoutMillis = reader.number("zeppelin.cluster.values.timeout.ms", 3_000, 100);
     this.names = reader.names();
   }
@@ -266,7 +264,7 @@ public final class ClusterSettings {
 
   /** Host name that other servers use to connect to this one. */
   public String ownHost() {
-    return ClusterAddress.host(address.self());
+    return Membership.host(address.self());
   }
 
   public String bind() {
@@ -432,11 +430,23 @@ public final class ClusterSettings {
   }
 
   /**
-   * Returns true if other machines can reach this server's ports and no authentication is
-   * configured.
+   * Empty unless other machines can reach this server's ports and no authentication is configured.
    */
-  public boolean insecure() {
-    return insecure;
+  public Optional<String> securityWarning() {
+    if (!insecure) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The ports "
+            + Membership.port(self())
+            + " and "
+            + servicePort
+            + " on "
+            + bind
+            + " need no authentication ("
+            + SecuritySettings.INSECURE
+            + " is true). Every client that reaches them can run code on this server. Allow access"
+            + " only from a trusted network");
   }
 
   /** The role of Zeppelin's users that may change the cluster. */

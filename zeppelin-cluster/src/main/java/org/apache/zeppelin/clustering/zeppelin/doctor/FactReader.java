@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,8 +10,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
@@ -61,7 +61,7 @@ final class FactReader {
   private Map<String, String> addresses() throws UnknownHostException {
     Map<String, String> addresses = new TreeMap<>();
     for (String server : settings.resolvedServers()) {
-      String host = server.substring(0, server.lastIndexOf(':'));
+      String host = Membership.host(server);
       addresses.put(host, InetAddress.getByName(host).getHostAddress());
     }
     return addresses;
@@ -108,11 +108,6 @@ final class FactReader {
 
   /** Returns 16 bits, which are too few to find a password or a secret by trying. */
   static String checksum(byte[] content) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-      return String.format("%02x%02x", hash[0], hash[1]);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("This JDK has no SHA-256", e);
-    }
+    return Hashing.sha256().hashBytes(content).toString().substring(0, 4);
   }
 }
