@@ -91,12 +91,12 @@ final class FolderTrial {
     try {
       for (int round = 1; round <= rounds; round++) {
         populate();
-        Change change = Change.values()[random.nextInt(Change.values().length)];
-        String step = "round " + round + ", " + change;
-        if (apply(change)) {
-          done.merge(change, 1, Integer::sum);
-          check(step);
-        }
+        Change change;
+        do {
+          change = Change.values()[random.nextInt(Change.values().length)];
+        } while (!apply(change));
+        done.merge(change, 1, Integer::sum);
+        check("round " + round + ", " + change);
         if (round % PROGRESS_ROUNDS == 0) {
           System.out.printf("round %d after %.1f s%n", round, (System.nanoTime() - begin) / 1e9);
         }
