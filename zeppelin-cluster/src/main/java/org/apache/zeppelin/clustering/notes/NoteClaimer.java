@@ -18,6 +18,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.search.OpenedNotes;
@@ -76,10 +78,10 @@ public final class NoteClaimer {
    * Claims the note and reads it, unless another server owns it.
    *
    * @param seen the note's entry in the metadata, which may have changed
-   * @return the owner of the note
+   * @return the other server that owns the note; empty if this one does, or if it was removed
    * @throws IOException if the note cannot be read; this server then releases it
    */
-  Owner claim(String noteId, Optional<Entry> seen) throws IOException {
+  Optional<String> claim(String noteId, Optional<Entry> seen) throws IOException {
     while (true) {
       Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
       synchronized (claims.monitor(noteId)) {
@@ -91,41 +93,55 @@ public final class NoteClaimer {
   }
 
   /** Without {@link Metadata#update}, because an attempt can also fail with its session. */
-  private Owner claimLocked(String noteId, Optional<Entry> seen) throws IOException {
+  private Optional<String> claimLocked(String noteId, Optional<Entry> seen) throws IOException {
     Optional<Entry> entry = seen;
     while (true) {
       // The session of the last attempt may have ended, and every further claim with it would fail.
       String session = servers.requireSession();
       if (claims.get(noteId).filter(claim -> claim.session().equals(session)).isPresent()) {
         // The lease had lapsed and was renewed. Reading the note again would end its runs.
-        return Owner.here();
+        return Optional.empty();
       }
-      switch (OwnerDecision.of(entry, servers.id())) {
-        case FORWARD:
-          return Owner.of(entry.get().getValue().getNote().getOwner());
-        case CLAIM:
-        case CLAIM_OVER:
-        default:
-          long version = EntryCommands.version(entry);
-          Result result = commitClaim(noteId, session, version, OpenedNotes.record(noteId));
-          if (result.getCode() == ResultCode.OK) {
-            return taken(noteId, new NoteClaims.Claim(session, result.getIndex()));
-          }
-          entry = Optional.ofNullable(result.getCurrent());
+      Optional<String> other = otherOwner(entry, servers.id());
+      if (other.isPresent()) {
+        return other;
       }
+      Result result = commitClaim(noteId, session, EntryCommands.version(entry), List.of());
+      if (result.getCode() == ResultCode.OK) {
+        taken(noteId, new NoteClaims.Claim(session, result.getIndex()));
+        return Optional.empty();
+      }
+      entry = Optional.ofNullable(result.getCurrent());
     }
   }
 
   /**
-   * @param version 0 if no server owns the note, otherwise the version of the entry to replace
+   * Returns the owner in the entry of a note, unless it is this server. This server may not have
+   * received the result of its claim, so it claims the note again.
    */
-  private Result commitClaim(String noteId, String session, long version, Command... with)
+  static Optional<String> otherOwner(Optional<Entry> entry, String self) {
+    return entry.map(note -> note.getValue().getNote().getOwner()).filter(id -> !id.equals(self));
+  }
+
+  private Result commitClaim(String noteId, String session, long version, List<Command> with)
       throws IOException {
     fence.admit(session);
-    List<Command> commands =
-        new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, version));
-    commands.addAll(List.of(with));
+    List<Command> commands = new ArrayList<>(claiming(noteId, session, version));
+    commands.addAll(with);
+    commands.add(OpenedNotes.record(noteId));
     return Blocking.await(metadata.commit(commands));
+  }
+
+  /**
+   * Returns the commands that claim the note. The entry is deleted when the session ends.
+   *
+   * @param version 0 if no server owns the note, otherwise the version of the entry to replace
+   */
+  private List<Command> claiming(String noteId, String session, long version) {
+    EntryValue owner = EntryValue.note(new NoteEntry(servers.id(), session));
+    return List.of(
+        EntryCommands.requireSession(session),
+        EntryCommands.set(Keys.note(noteId), version, owner, session));
   }
 
   /**
@@ -137,7 +153,7 @@ public final class NoteClaimer {
     fence.revokeEnded();
   }
 
-  private Owner taken(String noteId, NoteClaims.Claim claim) throws IOException {
+  private void taken(String noteId, NoteClaims.Claim claim) throws IOException {
     boolean read = false;
     claims.beginTaking(noteId);
     try {
@@ -145,7 +161,7 @@ public final class NoteClaimer {
       notes.followed(claim.version());
       if (!notes.listed(noteId)) {
         // The note was removed meanwhile, which Zeppelin reports.
-        return Owner.here();
+        return;
       }
       notes.reload(noteId);
       claims.put(noteId, claim);
@@ -158,7 +174,6 @@ public final class NoteClaimer {
     }
     LOGGER.info("Note claimed note={} version={}", noteId, claim.version());
     executor.execute(() -> recover(noteId));
-    return Owner.here();
   }
 
   private void recover(String noteId) {
@@ -177,11 +192,7 @@ public final class NoteClaimer {
    * @return the result; this server owns the note only if its code is OK
    */
   public Result create(String noteId, String session, List<Command> with) throws IOException {
-    fence.admit(session);
-    List<Command> commands = new ArrayList<>(NoteCommands.claim(noteId, servers.id(), session, 0));
-    commands.addAll(with);
-    commands.add(OpenedNotes.record(noteId));
-    Result result = Blocking.await(metadata.commit(commands));
+    Result result = commitClaim(noteId, session, 0, with);
     if (result.getCode() == ResultCode.OK) {
       claims.beginTaking(noteId);
       claims.put(noteId, new NoteClaims.Claim(session, result.getIndex()));
@@ -241,15 +252,14 @@ public final class NoteClaimer {
     while (true) {
       String session = servers.requireSession();
       MetadataView view = metadata.local();
-      notes.removeIf(
-          id -> OwnerDecision.of(view.get(Keys.note(id)), servers.id()) == OwnerDecision.FORWARD);
+      notes.removeIf(id -> otherOwner(view.get(Keys.note(id)), servers.id()).isPresent());
       if (notes.isEmpty()) {
         return Optional.empty();
       }
       List<Command> commands = new ArrayList<>();
       for (String noteId : notes) {
         long version = EntryCommands.version(view.get(Keys.note(noteId)));
-        commands.addAll(NoteCommands.claim(noteId, servers.id(), session, version));
+        commands.addAll(claiming(noteId, session, version));
       }
       fence.admit(session);
       Result result = Blocking.await(metadata.commit(commands));

@@ -115,55 +115,43 @@ public final class NoteOwners implements AutoCloseable {
 
   /**
    * Returns the other server that owns the note. Empty if this server owns it, or if the note does
-   * not exist. This server claims a note that has no owner.
+   * not exist. This server claims a note that has no owner. While this server claims no notes,
+   * another server does.
    *
    * @param certain true to read the latest committed owner, false to use this server's replica
    * @throws IOException if the owner cannot be determined, with a message for the user
    */
   public Optional<String> otherOwner(String noteId, boolean certain) throws IOException {
-    return find(noteId, certain).other();
-  }
-
-  /**
-   * Finds the owner of the note. If there is none, this server claims the note. While this server
-   * claims no notes, another server does.
-   *
-   * @param certain true to read the latest committed owner, false to use this server's replica
-   * @throws IOException if the owner cannot be determined, with a message for the user
-   */
-  public Owner find(String noteId, boolean certain) throws IOException {
     return find(noteId, certain, takesNone.getAsBoolean());
   }
 
-  /** Claims the note if it has no owner. For calls from a server that claims no notes itself. */
-  public Owner take(String noteId) throws IOException {
+  /**
+   * Claims the note if it has no owner, and returns the id of its owner. For calls from a server
+   * that claims no notes itself.
+   */
+  public String take(String noteId) throws IOException {
     if (takesNone.getAsBoolean()) {
       throw new IOException(
           servers.id() + " claims no notes now: it is being drained or is stopping");
     }
-    return find(noteId, true, false);
+    return find(noteId, true, false).orElse(servers.id());
   }
 
-  private Owner find(String noteId, boolean certain, boolean byAnother) throws IOException {
+  private Optional<String> find(String noteId, boolean certain, boolean byAnother)
+      throws IOException {
     try {
       servers.requireSession(FIRST_SESSION_MILLIS);
       if (owns(noteId) || !notes.exists(noteId)) {
-        return Owner.here();
+        return Optional.empty();
       }
       String key = Keys.note(noteId);
       Optional<Entry> entry =
           certain ? Blocking.await(metadata.get(key)) : metadata.local().get(key);
-      OwnerDecision decision = OwnerDecision.of(entry, servers.id());
-      if (decision == OwnerDecision.FORWARD) {
-        return Owner.of(entry.get().getValue().getNote().getOwner());
-      }
-      if (decision == OwnerDecision.CLAIM && byAnother) {
-        Optional<Owner> other = takers.taken(noteId).map(Owner::of);
-        if (other.isPresent()) {
-          return other.get();
-        }
-      }
-      return claimer.claim(noteId, entry);
+      Optional<String> other =
+          entry.isEmpty() && byAnother
+              ? takers.taken(noteId)
+              : NoteClaimer.otherOwner(entry, servers.id());
+      return other.isPresent() ? other : claimer.claim(noteId, entry);
     } catch (MetadataException e) {
       throw new IOException("The note cannot be used now: " + e.getMessage(), e);
     }

@@ -70,7 +70,7 @@ public final class NoteReleaser {
     }
     return writer
         .end(noteId)
-        .map(claim -> metadata.commit(NoteCommands.release(noteId, claim.version())))
+        .map(claim -> metadata.commit(releasing(noteId, claim)))
         .orElse(CompletableFuture.completedFuture(null));
   }
 
@@ -105,8 +105,7 @@ public final class NoteReleaser {
   private void giveAway(String noteId, NoteClaims.Claim claim) {
     LOGGER.info("Note released for other servers note={}", noteId);
     try {
-      Result result =
-          Blocking.await(metadata.commit(NoteCommands.release(noteId, claim.version())));
+      Result result = Blocking.await(metadata.commit(releasing(noteId, claim)));
       Blocking.await(metadata.applied(result.getIndex()));
     } catch (MetadataException e) {
       LOGGER.warn("Release of note not committed yet, retrying note={}", noteId, e);
@@ -144,7 +143,7 @@ public final class NoteReleaser {
   @SuppressWarnings("FutureReturnValueIgnored") // The callback handles each outcome.
   void giveBack(List<String> noteIds, NoteClaims.Claim claim) {
     List<Command> commands = new ArrayList<>();
-    noteIds.forEach(noteId -> commands.addAll(NoteCommands.release(noteId, claim.version())));
+    noteIds.forEach(noteId -> commands.addAll(releasing(noteId, claim)));
     metadata
         .commit(commands)
         .whenComplete(
@@ -157,6 +156,11 @@ public final class NoteReleaser {
 
   /** Deletes the entry of a claim that this server does not use any more. Does not block. */
   void giveBack(String noteId, NoteClaims.Claim claim) {
-    retryingWriter.commit(Keys.note(noteId), NoteCommands.release(noteId, claim.version()));
+    retryingWriter.commit(Keys.note(noteId), releasing(noteId, claim));
+  }
+
+  /** Returns the command that releases the note, unless its entry has changed since the claim. */
+  private static List<Command> releasing(String noteId, NoteClaims.Claim claim) {
+    return List.of(EntryCommands.remove(Keys.note(noteId), claim.version()));
   }
 }

@@ -75,7 +75,7 @@ public class NoteClaimerTest {
     claims.put(NOTE, new NoteClaims.Claim("session", 4));
 
     Entry own = new Entry(Keys.note(NOTE), owner, 4, 4, 4);
-    assertEquals(Optional.empty(), claimer().claim(NOTE, Optional.of(own)).other());
+    assertEquals(Optional.empty(), claimer().claim(NOTE, Optional.of(own)));
     verify(metadata, never()).commit(any());
     verify(notes, never()).reload(any());
   }
@@ -91,7 +91,7 @@ public class NoteClaimerTest {
     when(servers.requireSession()).thenReturn("former", "next");
     when(servers.session()).thenReturn(Optional.of("next"));
 
-    assertEquals(Optional.empty(), claimer().claim(NOTE, Optional.empty()).other());
+    assertEquals(Optional.empty(), claimer().claim(NOTE, Optional.empty()));
     assertEquals(List.of("former", "next"), sessions);
     assertEquals(List.of(NOTE), claims.notes());
   }

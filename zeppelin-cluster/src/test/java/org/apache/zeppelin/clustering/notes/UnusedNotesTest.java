@@ -116,7 +116,8 @@ public class UnusedNotesTest {
 
   @Test
   public void aUserAndASecondActionDoNotGetANoteDuringTheAction() throws Exception {
-    FutureTask<Owner> opening = new FutureTask<>(() -> claimer.claim("1", Optional.empty()));
+    FutureTask<Optional<String>> opening =
+        new FutureTask<>(() -> claimer.claim("1", Optional.empty()));
     Thread user = new Thread(opening);
     claimer.whileUnused(
         List.of("1"),
@@ -129,7 +130,7 @@ public class UnusedNotesTest {
           verify(notes, never()).reload("1");
           write(ids);
         });
-    assertEquals(Optional.empty(), opening.get().other());
+    assertEquals(Optional.empty(), opening.get());
     verify(notes).reload("1");
     assertEquals(Set.of("1"), claimed());
   }

@@ -101,9 +101,9 @@ final class NoteRpc implements NoteCalls {
     }
     try {
       // The entry may name this server while the claim is being committed or the note is being
-      // read. In that case, {@code find} waits.
+      // read. In that case, {@code otherOwner} waits.
       if (owners.known(noteId).filter(self::equals).isPresent()
-          && owners.find(noteId, true).other().isEmpty()) {
+          && owners.otherOwner(noteId, true).isEmpty()) {
         return;
       }
     } catch (IOException e) {
@@ -133,7 +133,7 @@ final class NoteRpc implements NoteCalls {
   @Override
   public String takeNote(String noteId) throws TException {
     try {
-      return owners.take(noteId).other().orElse(self);
+      return owners.take(noteId);
     } catch (IOException e) {
       throw new UnavailableException(e.getMessage());
     }

@@ -8,7 +8,6 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteUses;
-import org.apache.zeppelin.clustering.notes.Owner;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.NotOwnerException;
@@ -118,11 +117,11 @@ final class OwnerCalls {
         giveUp(end, owners.self(), null);
         continue;
       }
-      Owner owner = findInUse(noteId, certain);
-      if (owner.other().isEmpty()) {
+      Optional<String> owner = findInUse(noteId, certain);
+      if (owner.isEmpty()) {
         return Optional.empty();
       }
-      String server = owner.other().get();
+      String server = owner.get();
       long left = TimeUnit.NANOSECONDS.toMillis(end - nanoTicker.getAsLong());
       try {
         return Optional.of(
@@ -163,11 +162,11 @@ final class OwnerCalls {
   }
 
   /** Finds the owner, and ends the use of the note unless this server owns it. */
-  private Owner findInUse(String noteId, boolean certain) throws IOException {
+  private Optional<String> findInUse(String noteId, boolean certain) throws IOException {
     boolean here = false;
     try {
-      Owner owner = owners.find(noteId, certain);
-      here = owner.other().isEmpty();
+      Optional<String> owner = owners.otherOwner(noteId, certain);
+      here = owner.isEmpty();
       return owner;
     } finally {
       if (!here) {

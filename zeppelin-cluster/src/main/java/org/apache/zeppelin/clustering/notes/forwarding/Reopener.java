@@ -239,7 +239,7 @@ final class Reopener implements SessionListener {
   /** True if the note has an owner. If it has none, this server tries to claim it. */
   private boolean ready(String noteId) {
     try {
-      owners.find(noteId, true);
+      owners.otherOwner(noteId, true);
       return true;
     } catch (IOException e) {
       LOGGER.debug("Note has no owner yet note={}", noteId, e);

@@ -70,7 +70,7 @@ public class ReopenerTest {
 
   @Test
   public void anUnreadableNoteIsRetriedWithLongerPauses() throws Exception {
-    when(owners.find(any(), anyBoolean()))
+    when(owners.otherOwner(any(), anyBoolean()))
         .thenAnswer(
             call -> {
               // The note is claimed, cannot be read, and is released.
@@ -91,7 +91,7 @@ public class ReopenerTest {
 
   @Test
   public void aChangeOfTheOwnerDuringAnAttemptIsHandledAtOnce() throws Exception {
-    when(owners.find(any(), anyBoolean()))
+    when(owners.otherOwner(any(), anyBoolean()))
         .thenAnswer(
             call -> {
               reopener.moved("note", ++index);
@@ -141,7 +141,7 @@ public class ReopenerTest {
   public void aNoteThatThisServerTakesOverIsOpenedAgainWhenLoginsCanBeChecked() throws Exception {
     views.of(browser).looksHere();
     when(notes.viewers("note")).thenReturn(List.of(browser));
-    when(owners.find(any(), anyBoolean()))
+    when(owners.otherOwner(any(), anyBoolean()))
         .thenAnswer(
             call -> {
               when(owners.known("note")).thenReturn(Optional.of("me"));
@@ -196,7 +196,7 @@ public class ReopenerTest {
     reopener.moved("note", ++index);
     runAll();
     verify(browser, never()).reopen(any());
-    verify(owners, never()).find(any(), anyBoolean());
+    verify(owners, never()).otherOwner(any(), anyBoolean());
     assertEquals(Optional.empty(), views.of(browser).noteId());
   }
 
@@ -205,7 +205,7 @@ public class ReopenerTest {
   public void aBrowserThatHasOpenedAnotherNoteKeepsIt() throws Exception {
     LocalBrowser local = mock(LocalBrowser.class);
     when(notes.viewers("note")).thenReturn(List.of(local));
-    when(owners.find(any(), anyBoolean()))
+    when(owners.otherOwner(any(), anyBoolean()))
         .thenAnswer(
             call -> {
               looksAt("other", "next");
