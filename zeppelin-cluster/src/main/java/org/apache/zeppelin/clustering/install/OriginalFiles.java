@@ -41,17 +41,12 @@ public final class OriginalFiles {
     return directory.resolve(name);
   }
 
-  /** Returns false before the first start. */
-  public boolean areKept() {
-    return Files.exists(file(COPIED));
-  }
-
   /**
    * Copies the files that exist, unless an earlier start has done so. Call this before Zeppelin
    * reads them: it writes some of them again at once.
    */
   public void keep(List<Path> originals) throws IOException {
-    if (areKept()) {
+    if (Files.exists(file(COPIED))) {
       return;
     }
     for (Path original : originals) {

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
@@ -35,7 +36,6 @@ import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
-import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -61,7 +61,7 @@ final class Gateways implements AutoCloseable {
   private final ClusterServices services;
   private final JoinedMember joined;
   private final CurrentParagraph paragraph;
-  private final RecoveringRead kept = new RecoveringRead();
+  private final ThreadFlag kept = new ThreadFlag();
   private final ParagraphRuns runs;
   private final ZeppelinHelium helium = new ZeppelinHelium();
   private final EventConnections connections = new EventConnections(System::nanoTime);
@@ -161,7 +161,7 @@ final class Gateways implements AutoCloseable {
                 new Rights(settings.adminRole()),
                 settings.insecure() ? SecurityWarning.warning(settings) : ""),
             clientSessions,
-            () -> joined.await().openNotes().requests(),
+            () -> joined.await().openNotes(),
             () -> joined.await().noteRuns().coordinator(),
             path -> joined.await().tree().local().noteAt(path),
             rights,
@@ -231,7 +231,11 @@ final class Gateways implements AutoCloseable {
     return paragraph;
   }
 
-  RecoveringRead kept() {
+  /**
+   * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
+   * marks running paragraphs as ended when it reads the note.
+   */
+  ThreadFlag kept() {
     return kept;
   }
 

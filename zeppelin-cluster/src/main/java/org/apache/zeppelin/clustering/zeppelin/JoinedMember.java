@@ -24,10 +24,8 @@ final class JoinedMember {
   ClusterMember await() {
     try {
       return joined.get(WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException | ExecutionException e) {
       throw new IllegalStateException(JOINING, e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(JOINING, e);

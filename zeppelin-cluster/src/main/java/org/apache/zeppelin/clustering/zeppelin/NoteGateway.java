@@ -6,8 +6,8 @@ import java.util.List;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
-import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -19,10 +19,10 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 final class NoteGateway implements ClusterNotes {
 
   private final ZeppelinRelease zeppelin;
-  private final RecoveringRead reading;
+  private final ThreadFlag reading;
   private final JoinedMember joined;
 
-  NoteGateway(ZeppelinRelease zeppelin, RecoveringRead reading, JoinedMember joined) {
+  NoteGateway(ZeppelinRelease zeppelin, ThreadFlag reading, JoinedMember joined) {
     this.zeppelin = zeppelin;
     this.reading = reading;
     this.joined = joined;
@@ -36,7 +36,7 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public boolean mayReload(String noteId) {
     // The module itself reloads a note when this server becomes its owner.
-    return reading.inThisThread()
+    return reading.isSet()
         || joined
             .present()
             .filter(member -> member.openNotes().owners().keeps(noteId))

@@ -16,12 +16,12 @@ import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
-import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -38,7 +38,7 @@ final class OwnNotes {
 
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
-  private final RecoveringRead kept;
+  private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-unsaved-notes");
   private final ScheduledExecutorService watcher = DaemonThreads.scheduler("cluster-former-notes");
@@ -51,7 +51,7 @@ final class OwnNotes {
   OwnNotes(
       ClusterServices services,
       ZeppelinRelease zeppelin,
-      RecoveringRead kept,
+      ThreadFlag kept,
       Supplier<ClusterMember> member) {
     this.services = services;
     this.zeppelin = zeppelin;
@@ -119,7 +119,7 @@ final class OwnNotes {
               services.report());
       services.settings().storage().formerDirectory().ifPresent(this::watch);
       boolean runsContinue = joined.interpreters().plain().found();
-      DaemonThreads.start("cluster-import", runsContinue ? () -> kept.during(imports) : imports);
+      DaemonThreads.start("cluster-import", runsContinue ? () -> kept.run(imports::run) : imports);
     }
   }
 

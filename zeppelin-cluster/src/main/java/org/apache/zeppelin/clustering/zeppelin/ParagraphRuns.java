@@ -17,9 +17,9 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.IdleRecords;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
-import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -60,13 +60,13 @@ final class ParagraphRuns implements ClusterRuns {
           "org.apache.zeppelin.angular.AngularInterpreter");
 
   private final CurrentParagraph paragraph;
-  private final RecoveringRead kept;
+  private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
 
   /**
    * @param member waits until this server has joined the cluster
    */
-  ParagraphRuns(CurrentParagraph paragraph, RecoveringRead kept, Supplier<ClusterMember> member) {
+  ParagraphRuns(CurrentParagraph paragraph, ThreadFlag kept, Supplier<ClusterMember> member) {
     this.paragraph = paragraph;
     this.kept = kept;
     this.member = member;
@@ -376,11 +376,11 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public Runnable reads(Note note) {
-    return kept.inThisThread() ? Recovery.remember(note) : null;
+    return kept.isSet() ? Recovery.remember(note) : null;
   }
 
   @Override
   public boolean keepsRunning() {
-    return kept.inThisThread();
+    return kept.isSet();
   }
 }

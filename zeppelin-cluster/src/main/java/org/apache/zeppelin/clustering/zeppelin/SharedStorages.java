@@ -263,6 +263,7 @@ final class SharedStorages implements ClusterStorages {
             path.ifPresent(read::setPath);
             member.get().openNotes().writer().confirm(note.getId());
             to.save(read, subject);
+            return null;
           });
     }
   }
@@ -278,17 +279,13 @@ final class SharedStorages implements ClusterStorages {
               member.get().openNotes().writer().confirm(note.getId());
               storage.remove(note.getId(), note.getPath(), subject);
             }
+            return null;
           });
     }
   }
 
-  private void change(String what, NoteInfo note, IoAction action) {
+  private void change(String what, NoteInfo note, SharedFiles.Use<Void> use) {
     try {
-      SharedFiles.Use<Void> use =
-          path -> {
-            action.run(path);
-            return null;
-          };
       if (member
           .get()
           .openNotes()
@@ -301,10 +298,5 @@ final class SharedStorages implements ClusterStorages {
       // Zeppelin also continues with the next note.
       LOGGER.warn("Note not {} between storages note={}", what, note.getId(), e);
     }
-  }
-
-  @FunctionalInterface
-  private interface IoAction {
-    void run(Optional<String> path) throws IOException;
   }
 }

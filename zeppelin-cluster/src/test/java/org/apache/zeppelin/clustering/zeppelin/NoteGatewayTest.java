@@ -12,7 +12,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
-import org.apache.zeppelin.clustering.zeppelin.notes.RecoveringRead;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.junit.Test;
 
@@ -26,7 +26,7 @@ public class NoteGatewayTest {
     NoteWriter writer = member.openNotes().writer();
     doThrow(new IOException("lost")).when(writer).confirm("note");
     NoteGateway notes =
-        new NoteGateway(mock(ZeppelinRelease.class), mock(RecoveringRead.class), joined);
+        new NoteGateway(mock(ZeppelinRelease.class), mock(ThreadFlag.class), joined);
     assertThrows(IOException.class, () -> notes.requireOwned("note"));
   }
 
@@ -38,7 +38,7 @@ public class NoteGatewayTest {
     when(member.openNotes().owners().keeps("note")).thenReturn(true);
     when(member.localNotes().idle("note")).thenReturn(true);
     NoteGateway notes =
-        new NoteGateway(mock(ZeppelinRelease.class), mock(RecoveringRead.class), joined);
+        new NoteGateway(mock(ZeppelinRelease.class), mock(ThreadFlag.class), joined);
     assertTrue(notes.mayReload("note"));
     when(member.delayedSaves().has("note")).thenReturn(true);
     assertFalse(notes.mayReload("note"));

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
@@ -99,31 +98,5 @@ final class BrowserForwarder {
     } else if (viewed != null) {
       visit.view().looksAt(viewed, visit);
     }
-  }
-
-  /** The browser opens a note of this server. Late messages about other notes are dropped. */
-  void opensHere(LocalBrowser browser) {
-    views.known(browser).ifPresent(View::looksHere);
-  }
-
-  /**
-   * Call this after Zeppelin has handled a message on this server. If {@code left} returns true,
-   * the browser's visits to other servers end.
-   */
-  void handledHere(LocalBrowser browser, BooleanSupplier left) {
-    views
-        .known(browser)
-        .filter(view -> view.noteId().isPresent() && left.getAsBoolean())
-        .ifPresent(View::looksHere);
-  }
-
-  /** Call this when the user may not read the note. The browser no longer counts as showing it. */
-  void denied(LocalBrowser browser, String noteId) {
-    views.known(browser).ifPresent(view -> view.leaves(noteId));
-  }
-
-  /** Call this when the browser has disconnected. */
-  void left(LocalBrowser browser) {
-    views.remove(browser);
   }
 }

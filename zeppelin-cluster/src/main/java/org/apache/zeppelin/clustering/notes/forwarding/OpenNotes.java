@@ -126,9 +126,9 @@ public final class OpenNotes implements AutoCloseable {
         new UserRequests(
             notes,
             uses,
+            views,
             new BrowserForwarder(servers, calls, views, release),
             new RestForwarder(calls, peers, settings, release),
-            unowned,
             this::requestEnded);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);

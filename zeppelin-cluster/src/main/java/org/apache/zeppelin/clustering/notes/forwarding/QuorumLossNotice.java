@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.servers.SessionListener;
@@ -12,16 +13,10 @@ import org.apache.zeppelin.clustering.servers.SessionListener;
  */
 final class QuorumLossNotice implements SessionListener {
 
-  /** Runs a task after a short delay, on any thread. */
-  @FunctionalInterface
-  interface Later {
-    void run(Runnable what);
-  }
-
   private final Consumer<String> warning;
   private final Consumer<String> news;
   private final Supplier<Optional<String>> reason;
-  private final Later later;
+  private final Executor later;
   private boolean cut;
   private boolean told;
 
@@ -29,12 +24,13 @@ final class QuorumLossNotice implements SessionListener {
    * @param warning shows an error to all users of this server
    * @param news shows a notice to the same users
    * @param reason why this server cannot take part in the cluster, if the cause is known
+   * @param later runs a task after a short delay, on any thread
    */
   QuorumLossNotice(
       Consumer<String> warning,
       Consumer<String> news,
       Supplier<Optional<String>> reason,
-      Later later) {
+      Executor later) {
     this.warning = warning;
     this.news = news;
     this.reason = reason;
@@ -64,7 +60,7 @@ final class QuorumLossNotice implements SessionListener {
   private synchronized void lost() {
     if (!cut) {
       cut = true;
-      later.run(this::tell);
+      later.execute(this::tell);
     }
   }
 

@@ -9,7 +9,6 @@ import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteUses;
-import org.apache.zeppelin.clustering.notes.UnownedNotes;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 
@@ -21,10 +20,9 @@ public final class UserRequests {
 
   private final LocalNotes notes;
   private final NoteUses uses;
-
+  private final Views views;
   private final BrowserForwarder browsers;
   private final RestForwarder rest;
-  private final UnownedNotes unowned;
   private final Consumer<String> ended;
 
   /**
@@ -33,15 +31,14 @@ public final class UserRequests {
   UserRequests(
       LocalNotes notes,
       NoteUses uses,
+      Views views,
       BrowserForwarder browsers,
       RestForwarder rest,
-      UnownedNotes unowned,
       Consumer<String> ended) {
-    this.unowned = unowned;
     this.ended = ended;
     this.notes = notes;
     this.uses = uses;
-
+    this.views = views;
     this.browsers = browsers;
     this.rest = rest;
   }
@@ -65,7 +62,7 @@ public final class UserRequests {
    */
   public void opensHere(LocalBrowser browser, String noteId) {
     if (notes.listed(noteId)) {
-      browsers.opensHere(browser);
+      views.known(browser).ifPresent(View::looksHere);
     }
   }
 
@@ -76,17 +73,23 @@ public final class UserRequests {
    *     if needed
    */
   public void handledHere(LocalBrowser browser, BooleanSupplier left) {
-    browsers.handledHere(browser, left);
+    views
+        .known(browser)
+        .filter(view -> view.noteId().isPresent() && left.getAsBoolean())
+        .ifPresent(View::looksHere);
   }
 
-  /** Call this when the user was denied access to a note that this server owns. */
+  /**
+   * Call this when the user was denied access to a note that this server owns. The browser no
+   * longer counts as showing it.
+   */
   public void denied(LocalBrowser browser, String noteId) {
-    browsers.denied(browser, noteId);
+    views.known(browser).ifPresent(view -> view.leaves(noteId));
   }
 
   /** Call this when the browser has disconnected. */
   public void left(LocalBrowser browser) {
-    browsers.left(browser);
+    views.remove(browser);
   }
 
   /** Requests that this server has forwarded to the owners of notes. */
@@ -104,20 +107,6 @@ public final class UserRequests {
   public Optional<RestAnswer> forward(RestCall call) throws IOException {
     uses.exitAll();
     return rest.forward(call);
-  }
-
-  /** True if a request that changes nothing probably needs no owner. Does not block. */
-  public boolean isUnowned(String noteId) {
-    return unowned.isReadable(noteId);
-  }
-
-  /**
-   * Prepares a note for a request that changes nothing. Call this after a linearizable read.
-   *
-   * @return false if the request must be forwarded; true if this server's Zeppelin can handle it
-   */
-  public boolean loadUnowned(String noteId) {
-    return unowned.load(noteId);
   }
 
   /** Keeps a note that the calling thread adds on this server, until it calls {@link #handled}. */

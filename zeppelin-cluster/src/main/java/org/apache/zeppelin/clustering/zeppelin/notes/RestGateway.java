@@ -18,7 +18,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
-import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -45,7 +45,7 @@ public final class RestGateway implements ClusterRest {
           + " restart all servers";
 
   private final RestAnswers answers;
-  private final Supplier<UserRequests> requests;
+  private final Supplier<OpenNotes> notes;
   private final Supplier<RunCoordinator> runs;
   private final Function<String, Optional<String>> ids;
   private final NoteRights rights;
@@ -64,7 +64,7 @@ public final class RestGateway implements ClusterRest {
 
   /**
    * @param sessions answers {@code /api/session}
-   * @param requests waits until this server has joined the cluster
+   * @param notes waits until this server has joined the cluster
    * @param runs also waits until this server has joined
    * @param ids finds the id of a note by its path; also waits until this server has joined
    * @param handled called when the calling thread has handled a call
@@ -75,7 +75,7 @@ public final class RestGateway implements ClusterRest {
   public RestGateway(
       RestAnswers answers,
       ClientSessions sessions,
-      Supplier<UserRequests> requests,
+      Supplier<OpenNotes> notes,
       Supplier<RunCoordinator> runs,
       Function<String, Optional<String>> ids,
       NoteRights rights,
@@ -91,7 +91,7 @@ public final class RestGateway implements ClusterRest {
     this.handled = handled;
     this.saves = saves;
     this.answers = answers;
-    this.requests = requests;
+    this.notes = notes;
     this.runs = runs;
   }
 
@@ -120,7 +120,7 @@ public final class RestGateway implements ClusterRest {
   public void begins(String method, String path) {
     if (NoteRequests.addsNote(method, path)) {
       // Waits until this server has joined, as adding the note would.
-      requests.get();
+      notes.get();
       saves.get().ifPresent(RequestSaves::begin);
     }
   }
@@ -282,7 +282,7 @@ public final class RestGateway implements ClusterRest {
   /** One round trip to the leader confirms the text, the permissions and that nobody owns it. */
   private boolean readsUnowned(String noteId) throws IOException {
     endUnownedRead();
-    if (!requests.get().isUnowned(noteId)) {
+    if (!notes.get().unowned().isReadable(noteId)) {
       return false;
     }
     try {
@@ -290,7 +290,7 @@ public final class RestGateway implements ClusterRest {
     } catch (IOException e) {
       throw new IOException("The note cannot be used now: " + e.getCause().getMessage(), e);
     }
-    boolean loaded = requests.get().loadUnowned(noteId);
+    boolean loaded = notes.get().unowned().load(noteId);
     if (!loaded) {
       endUnownedRead();
     }
@@ -306,7 +306,7 @@ public final class RestGateway implements ClusterRest {
   }
 
   private Answer toOwner(RestCall call) throws IOException {
-    return requests.get().forward(call).map(RestGateway::answer).orElse(null);
+    return notes.get().requests().forward(call).map(RestGateway::answer).orElse(null);
   }
 
   /** If the owner is lost during the run, answers as its Zeppelin would have at the end. */

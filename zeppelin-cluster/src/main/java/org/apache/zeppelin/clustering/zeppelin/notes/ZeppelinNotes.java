@@ -12,8 +12,10 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -42,11 +44,12 @@ public final class ZeppelinNotes implements LocalNotes {
   private final TreeFollower tree;
   private final ZeppelinTree local;
   private final Consumer<String> find;
-  private final RecoveringRead kept;
+  private final ThreadFlag kept;
   private final Recovery recovery;
 
   /**
    * @param find adds a note to the list if another server has added it a moment ago
+   * @param kept lets the calling thread read a note with its running paragraphs
    */
   public ZeppelinNotes(
       NoteManager notes,
@@ -56,7 +59,7 @@ public final class ZeppelinNotes implements LocalNotes {
       Browsers browsers,
       TreeFollower tree,
       ZeppelinTree local,
-      RecoveringRead kept,
+      ThreadFlag kept,
       Recovery recovery) {
     this.notes = notes;
     this.storage = storage;
@@ -89,7 +92,7 @@ public final class ZeppelinNotes implements LocalNotes {
   public void reload(String noteId) throws IOException {
     forget(noteId);
     try {
-      kept.read(() -> zeppelin.withNote(notes, noteId, true, fresh -> null));
+      kept.call(() -> zeppelin.withNote(notes, noteId, true, fresh -> null));
     } catch (CorruptedNoteException e) {
       // A user who owns the note can still remove it.
       LOGGER.warn("Note is damaged and can only be removed note={}", noteId);
@@ -111,7 +114,7 @@ public final class ZeppelinNotes implements LocalNotes {
   public boolean readUnowned(String noteId) {
     forget(noteId);
     try {
-      return kept.read(
+      return kept.call(
           () ->
               zeppelin.withNote(
                   notes,
@@ -151,10 +154,9 @@ public final class ZeppelinNotes implements LocalNotes {
   }
 
   /** Reads a note in memory. Returns {@code otherwise} if it is damaged. */
-  private static <T> T unlessDamaged(T otherwise, RecoveringRead.Reading<T> reading)
-      throws IOException {
+  private <T> T unlessDamaged(String noteId, T otherwise, NoteUse<T> use) throws IOException {
     try {
-      return reading.read();
+      return zeppelin.withNote(notes, noteId, false, use);
     } catch (CorruptedNoteException e) {
       return otherwise;
     }
@@ -171,19 +173,17 @@ public final class ZeppelinNotes implements LocalNotes {
   /** Returns a note that this server owns; empty if it is damaged or was removed. */
   public Optional<Note> inMemory(String noteId) throws IOException {
     return listed(noteId)
-        ? unlessDamaged(
-            Optional.empty(), () -> zeppelin.withNote(notes, noteId, false, Optional::of))
+        ? unlessDamaged(noteId, Optional.empty(), Optional::of)
         : Optional.empty();
   }
 
   @Override
   public void recover(String noteId) throws IOException {
-    unlessDamaged(
-        null,
-        () -> {
-          recovery.recover(noteId);
-          return null;
-        });
+    try {
+      recovery.recover(noteId);
+    } catch (CorruptedNoteException e) {
+      // A damaged note has no runs.
+    }
   }
 
   @Override
@@ -193,7 +193,7 @@ public final class ZeppelinNotes implements LocalNotes {
       return false;
     }
     return Recovery.isUnfinished(
-        kept.read(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
+        kept.call(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
   }
 
   @Override
@@ -222,8 +222,7 @@ public final class ZeppelinNotes implements LocalNotes {
    */
   private boolean hasPersonalResults(String noteId) {
     try {
-      return unlessDamaged(
-          false, () -> zeppelin.withNote(notes, noteId, false, ZeppelinNotes::hasPersonalResults));
+      return unlessDamaged(noteId, false, ZeppelinNotes::hasPersonalResults);
     } catch (IOException e) {
       logUnread(noteId, e);
       return true;
@@ -246,13 +245,7 @@ public final class ZeppelinNotes implements LocalNotes {
     }
     try {
       return unlessDamaged(
-          true,
-          () ->
-              zeppelin.withNote(
-                  notes,
-                  noteId,
-                  false,
-                  note -> !note.isRunning() && !note.haveRunningOrPendingParagraphs()));
+          noteId, true, note -> !note.isRunning() && !note.haveRunningOrPendingParagraphs());
     } catch (IOException e) {
       logUnread(noteId, e);
       return false;
@@ -270,16 +263,12 @@ public final class ZeppelinNotes implements LocalNotes {
   @Override
   public void save(String noteId) throws IOException {
     unlessDamaged(
+        noteId,
         null,
-        () ->
-            zeppelin.withNote(
-                notes,
-                noteId,
-                false,
-                note -> {
-                  notes.saveNote(note);
-                  return null;
-                }));
+        note -> {
+          notes.saveNote(note);
+          return null;
+        });
   }
 
   @Override
