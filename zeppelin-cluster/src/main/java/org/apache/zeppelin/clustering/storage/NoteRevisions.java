@@ -66,15 +66,12 @@ final class NoteRevisions {
   static Set<SegmentRef> segments(SegmentStore store, String noteId, SegmentRef list)
       throws IOException {
     Set<SegmentRef> segments = new HashSet<>(store.older(noteId, list));
-    for (StoredRevision revision : decode(StoredText.read(store, noteId, list))) {
+    for (StoredRevision revision :
+        Pointers.revisions(StoredText.read(store, noteId, list).bytes())) {
       segments.add(Pointers.target(revision.getNote()));
       revision.getOlder().forEach(older -> segments.add(Pointers.target(older)));
     }
     return segments;
-  }
-
-  private static List<StoredRevision> decode(StoredText list) {
-    return Pointers.revisions(list.bytes());
   }
 
   /** The revisions of a note, the newest last. */
@@ -82,7 +79,7 @@ final class NoteRevisions {
     try {
       Optional<Entry> entry = Blocking.await(metadata.get(Keys.content(noteId)));
       return entry.isPresent()
-          ? decode(list(noteId, entry.get().getValue().getContent()))
+          ? Pointers.revisions(list(noteId, entry.get().getValue().getContent()).bytes())
           : List.of();
     } catch (MetadataException e) {
       throw new IOException("The revisions cannot be read now: " + e.getMessage(), e);
@@ -117,15 +114,9 @@ final class NoteRevisions {
    *
    * @param claim log index of this server's claim on the note
    * @param name id, message and time of the revision
+   * @param with commands that are committed together with the revision
    * @return empty if nothing has changed since the last revision
    * @throws IOException if it is not certain that the revision was saved; the message is a clause
-   */
-  Optional<StoredRevision> add(String noteId, long claim, StoredRevision name) throws IOException {
-    return add(noteId, claim, name, List.of());
-  }
-
-  /**
-   * @param with commands that are committed together with the revision
    */
   Optional<StoredRevision> add(String noteId, long claim, StoredRevision name, List<Command> with)
       throws IOException {
@@ -136,7 +127,7 @@ final class NoteRevisions {
           throw new IOException("the note was not saved yet");
         }
         StoredText list = list(noteId, last.pointer());
-        List<StoredRevision> revisions = new ArrayList<>(decode(list));
+        List<StoredRevision> revisions = new ArrayList<>(Pointers.revisions(list.bytes()));
         if (!revisions.isEmpty() && isLatest(noteId, revisions.get(revisions.size() - 1), last)) {
           return Optional.empty();
         }

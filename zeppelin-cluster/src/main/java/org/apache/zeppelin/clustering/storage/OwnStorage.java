@@ -287,15 +287,10 @@ public final class OwnStorage implements AutoCloseable {
    * Adds the last saved text of a note to its revisions.
    *
    * @param claim log index of this server's claim on the note
+   * @param author only the Git mirror shows it
    * @return empty if nothing has changed since the last revision
    * @throws IOException if it is not certain that the revision was saved; the message is a clause
    */
-  public Optional<StoredRevision> checkpoint(String noteId, long claim, String message)
-      throws IOException {
-    return checkpoint(noteId, claim, message, Optional.empty());
-  }
-
-  /** Like the method without an author. Only the Git mirror shows the author. */
   public Optional<StoredRevision> checkpoint(
       String noteId, long claim, String message, Optional<String> author) throws IOException {
     List<StoredRevision> added = new ArrayList<>();
@@ -325,7 +320,7 @@ public final class OwnStorage implements AutoCloseable {
         name,
         () -> {
           texts.save(noteId, claim, List.of(), text);
-          revisions.add(noteId, claim, name);
+          revisions.add(noteId, claim, name, List.of());
         });
   }
 

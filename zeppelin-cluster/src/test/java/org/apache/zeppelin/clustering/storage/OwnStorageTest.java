@@ -244,10 +244,11 @@ public class OwnStorageTest {
     save(1, earlier, text(5));
     long claim = claim(0);
     save(0, claim, text(3));
-    storages.get(0).checkpoint(NOTE, claim, "one").orElseThrow();
+    storages.get(0).checkpoint(NOTE, claim, "one", Optional.empty()).orElseThrow();
     saveLate(claim, text(4));
     Blocking.await(nodes.get(0).metadata.get(Keys.content(NOTE)));
-    String id = storages.get(0).checkpoint(NOTE, claim, "two").orElseThrow().getId();
+    String id =
+        storages.get(0).checkpoint(NOTE, claim, "two", Optional.empty()).orElseThrow().getId();
     assertEquals(text(4), new String(storages.get(0).read(NOTE, id), StandardCharsets.UTF_8));
   }
 
@@ -364,12 +365,14 @@ public class OwnStorageTest {
   public void revisionsStayWhenTheNoteIsEditedAndMovedAndTheOwnerChanges() throws Exception {
     long claim = claim(0);
     save(0, claim, "first");
-    String first = storages.get(0).checkpoint(NOTE, claim, "one").orElseThrow().getId();
-    assertEquals(Optional.empty(), storages.get(0).checkpoint(NOTE, claim, "again"));
+    String first =
+        storages.get(0).checkpoint(NOTE, claim, "one", Optional.empty()).orElseThrow().getId();
+    assertEquals(
+        Optional.empty(), storages.get(0).checkpoint(NOTE, claim, "again", Optional.empty()));
     save(0, claim, "second");
     save(0, claim, "third");
     long next = claim(1);
-    storages.get(1).checkpoint(NOTE, next, "two").orElseThrow();
+    storages.get(1).checkpoint(NOTE, next, "two", Optional.empty()).orElseThrow();
     save(1, next, "fourth");
     change(new TreeCommand(TreeStep.MOVE_NOTE, NOTE).setPath("/moved"));
     for (int server = 0; server < 3; server++) {

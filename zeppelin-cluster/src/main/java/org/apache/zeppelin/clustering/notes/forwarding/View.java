@@ -34,10 +34,6 @@ final class View {
     this.views = views;
   }
 
-  LocalBrowser browser() {
-    return browser;
-  }
-
   synchronized Optional<String> noteId() {
     return Optional.ofNullable(noteId);
   }

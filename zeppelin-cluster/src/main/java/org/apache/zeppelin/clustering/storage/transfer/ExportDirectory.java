@@ -72,10 +72,6 @@ public final class ExportDirectory {
   /**
    * @param freeMinBytes free disk space that is reserved for other data
    */
-  ExportDirectory(Path directory, long freeMinBytes) {
-    this(directory, freeMinBytes, FileNames.PORTABLE, new DurableFiles());
-  }
-
   public ExportDirectory(Path directory, long freeMinBytes, FileNames names, DurableFiles disk) {
     this.names = names;
     this.directory = directory.toAbsolutePath().normalize();

@@ -16,10 +16,5 @@ enum Routing {
   /** The message refers to all notes in one or two folders. */
   FOLDER,
   /** The message refers to no note. */
-  NONE;
-
-  /** Returns whether the owner of the note handles the message. */
-  boolean byOwner() {
-    return this != FOLDER && this != NONE;
-  }
+  NONE
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -84,7 +85,12 @@ final class DiskNotes {
   void writeCopy() {
     NoteExport.Texts texts = (noteId, pointer) -> export().read(noteId, pointer.getNote());
     try (NoteExport export =
-        new NoteExport(entries.metadata, new ExportDirectory(copy, 0), texts, () -> 0, () -> 0)) {
+        new NoteExport(
+            entries.metadata,
+            new ExportDirectory(copy, 0, FileNames.PORTABLE, new DurableFiles()),
+            texts,
+            () -> 0,
+            () -> 0)) {
       export.run();
     }
   }

@@ -26,7 +26,8 @@ public class ExportDirectoryTest {
   @Test
   public void aNoteKeepsItsTextIfAnotherServerWritesToTheSameDirectory() throws IOException {
     Path directory = folder.getRoot().toPath().resolve("copy");
-    ExportDirectory other = new ExportDirectory(directory, 0);
+    ExportDirectory other =
+        new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles());
     other.open("store");
     DurableFiles slow =
         new DurableFiles() {
@@ -43,9 +44,9 @@ public class ExportDirectoryTest {
   @Test
   public void anUnfinishedFileOfACrashedServerIsDeleted() throws IOException {
     Path directory = folder.getRoot().toPath().resolve("copy");
-    write(new ExportDirectory(directory, 0), "n");
+    write(new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles()), "n");
     Path unfinished = Files.createFile(directory.resolve(".unfinished-1"));
-    write(new ExportDirectory(directory, 0), "n");
+    write(new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles()), "n");
     assertFalse(Files.exists(unfinished));
   }
 }

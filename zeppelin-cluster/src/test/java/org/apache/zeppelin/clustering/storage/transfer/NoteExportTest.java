@@ -48,7 +48,7 @@ public class NoteExportTest {
     copies =
         new NoteExport(
             notes.metadata,
-            new ExportDirectory(directory, 0),
+            new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles()),
             notes::read,
             nanos::get,
             () -> TimeUnit.DAYS.toMillis(20_000) + TimeUnit.NANOSECONDS.toMillis(nanos.get()));

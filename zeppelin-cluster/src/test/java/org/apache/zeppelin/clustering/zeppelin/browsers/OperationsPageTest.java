@@ -143,7 +143,9 @@ public class OperationsPageTest {
     String note = operation.routing().name().toLowerCase(Locale.ROOT);
     return String.join(
                 " ",
-                operation.routing().byOwner() ? "owner" : "own server",
+                operation.routing() == Routing.FOLDER || operation.routing() == Routing.NONE
+                    ? "own server"
+                    : "owner",
                 operation.routing() == Routing.NONE ? "" : note.replace("note_id", "noteId"),
                 operation.right().map(Right::verb).orElse(""))
             .trim()
