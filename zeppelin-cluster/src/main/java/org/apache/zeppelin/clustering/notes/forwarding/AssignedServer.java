@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.notes;
+package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,11 +10,11 @@ import org.apache.zeppelin.clustering.servers.RendezvousHash;
  * Chooses one server for work that belongs to no server. Servers with the same list of members
  * choose the same one, but correctness does not depend on that.
  */
-public final class AssignedServer {
+final class AssignedServer {
 
   private AssignedServer() {}
 
-  public static Optional<String> of(String what, Collection<String> servers) {
+  static Optional<String> of(String what, Collection<String> servers) {
     return servers.stream()
         .min(
             Comparator.comparingDouble((String server) -> RendezvousHash.rank(what, server, 1))

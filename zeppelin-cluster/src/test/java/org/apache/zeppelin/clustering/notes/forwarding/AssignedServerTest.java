@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.notes;
+package org.apache.zeppelin.clustering.notes.forwarding;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
