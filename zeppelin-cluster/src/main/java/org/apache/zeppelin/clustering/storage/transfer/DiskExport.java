@@ -51,7 +51,7 @@ public final class DiskExport implements NoteSource {
   /** Reads all notes. Returns those that are not whole on this disk, as clauses. */
   public List<String> incomplete() {
     List<String> lacks = new ArrayList<>();
-    new TreeMap<>(NotePaths.paths(metadata.list(Keys.PATH_PREFIX)))
+    new TreeMap<>(NotePaths.paths(metadata))
         .forEach(
             (noteId, path) -> {
               String part = "The last edits of ";

@@ -315,7 +315,7 @@ public final class GitMirror {
 
     /** Moves and removes files. Returns the file with the paths of those with substitute names. */
     private ObjectId followPaths(MetadataView view) throws IOException {
-      Map<String, String> paths = NotePaths.paths(view.list(Keys.PATH_PREFIX));
+      Map<String, String> paths = NotePaths.paths(view);
       texts.keySet().retainAll(paths.keySet());
       lists.keySet().retainAll(paths.keySet());
       Map<String, String> files = new HashMap<>();

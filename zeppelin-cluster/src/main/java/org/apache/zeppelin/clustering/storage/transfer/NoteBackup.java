@@ -164,7 +164,7 @@ public final class NoteBackup {
       files.clear();
       lacks.clear();
       problems.clear();
-      Map<String, String> paths = new TreeMap<>(NotePaths.paths(view.list(Keys.PATH_PREFIX)));
+      Map<String, String> paths = new TreeMap<>(NotePaths.paths(view));
       // First, so that no note is ever restored without them: it would be public. The files of
       // removed notes are still there if this server is lost before the end of the backup.
       Set<String> noteIds = new HashSet<>(paths.keySet());

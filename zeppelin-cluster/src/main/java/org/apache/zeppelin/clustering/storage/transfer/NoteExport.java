@@ -157,7 +157,7 @@ public final class NoteExport implements AutoCloseable {
       files.open(view.get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId());
       Set<String> moved = view.changedSince(seen, Keys.PATH_PREFIX);
       if (files.needsPaths(moved, noteId -> path(view, noteId), all || seen == null)) {
-        files.writePaths(NotePaths.paths(view.list(Keys.PATH_PREFIX)));
+        files.writePaths(NotePaths.paths(view));
       }
       due.addAll(seen == null ? files.notes() : view.changedSince(seen, Keys.CONTENT_PREFIX));
       due.addAll(moved);

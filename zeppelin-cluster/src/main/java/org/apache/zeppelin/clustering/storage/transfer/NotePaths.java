@@ -53,14 +53,13 @@ public final class NotePaths {
     return paths;
   }
 
-  /**
-   * The paths by note id.
-   *
-   * @param entries those of {@link Keys#PATH_PREFIX}
-   */
-  static Map<String, String> paths(List<Entry> entries) {
+  /** The paths by note id, from the entries of {@link Keys#PATH_PREFIX}. */
+  static Map<String, String> paths(MetadataView view) {
     Map<String, String> paths = new HashMap<>();
-    entries.forEach(entry -> paths.put(noteId(entry), path(entry)));
+    for (Entry entry : view.list(Keys.PATH_PREFIX)) {
+      String noteId = entry.getKey().substring(Keys.PATH_PREFIX.length());
+      paths.put(noteId, entry.getValue().getPath().getPath());
+    }
     return paths;
   }
 
@@ -86,13 +85,5 @@ public final class NotePaths {
                         .filter(id -> view.read(Keys.path(id), Entry::getVersion).isEmpty())
                         .count()));
     return state;
-  }
-
-  private static String noteId(Entry entry) {
-    return entry.getKey().substring(Keys.PATH_PREFIX.length());
-  }
-
-  private static String path(Entry entry) {
-    return entry.getValue().getPath().getPath();
   }
 }

@@ -71,9 +71,7 @@ public final class BrowserMessage {
 
   /** Creates a message that shows an error. */
   public static String error(String sentence) {
-    JsonObject data = new JsonObject();
-    data.addProperty("info", sentence);
-    return message("ERROR_INFO", data).toString();
+    return showing("ERROR_INFO", "info", sentence);
   }
 
   /**
@@ -96,23 +94,23 @@ public final class BrowserMessage {
 
   /** Creates the message that Zeppelin sends when a user lacks a right. */
   static String denied(String sentence) {
-    JsonObject data = new JsonObject();
-    data.addProperty("info", sentence);
-    return message("AUTH_INFO", data).toString();
+    return showing("AUTH_INFO", "info", sentence);
   }
 
   /** Creates a message that sends the browser to the login page. */
   public static String sessionOver(String sentence) {
-    JsonObject data = new JsonObject();
-    data.addProperty("info", sentence);
-    return message("SESSION_LOGOUT", data).toString();
+    return showing("SESSION_LOGOUT", "info", sentence);
   }
 
   /** Creates a message that shows a short notice. */
   public static String notice(String sentence) {
+    return showing("NOTICE", "notice", sentence);
+  }
+
+  private static String showing(String operation, String field, String sentence) {
     JsonObject data = new JsonObject();
-    data.addProperty("notice", sentence);
-    return message("NOTICE", data).toString();
+    data.addProperty(field, sentence);
+    return message(operation, data).toString();
   }
 
   /** Creates a message that sets one message in the output of a running paragraph. */

@@ -16,10 +16,10 @@ final class FolderChange {
   /** Zeppelin decodes a path repeatedly. A path that is encoded more often is invalid. */
   private static final int MAX_ENCODINGS = 5;
 
-  private final List<List<String>> folders;
+  private final List<String> folders;
 
-  private FolderChange(List<List<String>> folders) {
-    this.folders = folders;
+  private FolderChange(List<String> folders) {
+    this.folders = List.copyOf(folders);
   }
 
   /**
@@ -51,7 +51,7 @@ final class FolderChange {
       default:
         paths.add(folder.orElse(""));
     }
-    List<List<String>> folders = new ArrayList<>();
+    List<String> folders = new ArrayList<>();
     for (String path : paths) {
       List<String> parts = parts(path);
       if (!decoded(path).equals(Escapes.decode(decoded(path)))) {
@@ -60,7 +60,7 @@ final class FolderChange {
       if (parts.isEmpty() || parts.stream().anyMatch(FolderChange::leadsElsewhere)) {
         return Optional.empty();
       }
-      folders.add(parts);
+      folders.add(String.join("/", parts));
     }
     return Optional.of(new FolderChange(folders));
   }
@@ -89,6 +89,6 @@ final class FolderChange {
 
   /** The paths of the folders. */
   List<String> folders() {
-    return folders.stream().map(parts -> String.join("/", parts)).collect(Collectors.toList());
+    return folders;
   }
 }

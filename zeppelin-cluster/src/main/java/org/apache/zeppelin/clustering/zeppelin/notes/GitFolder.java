@@ -4,13 +4,10 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.util.FileUtils;
 
 /**
  * Creates a Git repository in a folder that several servers share. Git creates a repository file by
@@ -40,20 +37,10 @@ public final class GitFolder {
     try {
       Files.move(made, wanted);
     } catch (IOException e) {
-      delete(made);
+      FileUtils.delete(made.toFile(), FileUtils.RECURSIVE);
       if (!Files.exists(wanted)) {
         throw e;
       }
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(folder)) {
-      files = all.sorted(Comparator.reverseOrder()).collect(Collectors.toList());
-    }
-    for (Path file : files) {
-      Files.delete(file);
     }
   }
 }

@@ -56,7 +56,7 @@ final class StoragePath {
     if (isRemovalOrRestore(from, to)) {
       return;
     }
-    String name = name(from);
+    String name = ZeppelinTree.name(from);
     requireLength(to);
     if (to.endsWith("/" + name)) {
       requireFolder(to.substring(0, to.length() - name.length()));
@@ -83,7 +83,7 @@ final class StoragePath {
             "Folder "
                 + from
                 + " was not moved: the path of its note '"
-                + name(path)
+                + ZeppelinTree.name(path)
                 + "' would be too long. "
                 + LIMITS);
       }
@@ -97,10 +97,6 @@ final class StoragePath {
         to.startsWith(TRASH + from)
             && SUFFIX.matcher(to.substring(TRASH.length() + from.length())).matches();
     return toTrash || from.equals(TRASH + to);
-  }
-
-  private static String name(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /**

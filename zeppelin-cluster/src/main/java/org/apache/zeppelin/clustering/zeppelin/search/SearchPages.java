@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -195,24 +196,13 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     } finally {
       refreshing.readLock().unlock();
     }
-    return believable(found);
+    return found.stream().map(HitFields::hit).filter(this::isThere).collect(Collectors.toList());
   }
 
   /**
-   * Removes hits of notes and paragraphs that no longer exist. This server's index does not receive
-   * every removal.
+   * False for hits of notes and paragraphs that no longer exist. This server's index does not
+   * receive every removal.
    */
-  private List<SearchHit> believable(List<Map<String, String>> found) {
-    List<SearchHit> hits = new ArrayList<>();
-    for (Map<String, String> each : found) {
-      SearchHit hit = HitFields.hit(each);
-      if (isThere(hit)) {
-        hits.add(hit);
-      }
-    }
-    return hits;
-  }
-
   private boolean isThere(SearchHit hit) {
     String noteId = SearchMerge.noteId(hit);
     if (!notes.getNotesInfo().containsKey(noteId)) {
