@@ -258,21 +258,25 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
    *     note
    */
   public boolean claimed(String noteId) {
-    if (!authorities.takeOver(noteId)) {
-      return false;
+    boolean takenOver = authorities.takeOver(noteId);
+    if (takenOver) {
+      indexLater(noteId);
     }
+    return takenOver;
+  }
+
+  private void indexLater(String noteId) {
     try {
       indexing.execute(() -> index(noteId));
     } catch (RejectedExecutionException e) {
       LOGGER.debug("Note not indexed, server stops note={}", noteId);
     }
-    return true;
   }
 
   /** Indexes a note of this server whose whole text is new. Does not block. */
   public void imported(String noteId) {
     if (!claimed(noteId)) {
-      indexing.execute(() -> index(noteId));
+      indexLater(noteId);
     }
   }
 
