@@ -57,7 +57,7 @@ public class ArchiveIT extends InstallScripts {
     assertTrue(said, said.contains("ZEPPELIN_HOME"));
   }
 
-/** Unlike in unit tests, Zeppelin's libraries are not on the class path of the command. */
+  /** Unlike in unit tests, Zeppelin's libraries are not on the class path of the command. */
   @Test
   public void itsCommandChecksARealZeppelin() throws Exception {
     Path program = archive.resolve("bin/zeppelin-cluster");

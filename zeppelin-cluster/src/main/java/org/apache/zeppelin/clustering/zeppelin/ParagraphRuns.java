@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.idle.IdleRecords;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
@@ -195,11 +196,12 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   private void setCredentials(AuthenticationInfo user, long index) {
-    if (user == null) {
+    CredentialGateway shared = member.get().access().credentials();
+    if (user == null || shared == null) {
       return;
     }
     try {
-      user.setUserCredentials(member.get().access().credentials().at(user.getUser(), index));
+      user.setUserCredentials(shared.at(user.getUser(), index));
     } catch (IOException e) {
       // As Zeppelin does.
       LOGGER.warn("Paragraph runs without credentials user={}", user.getUser(), e);

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNull;
+import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -18,6 +19,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
@@ -104,6 +106,19 @@ public class ParagraphRunsTest {
     assertTrue(runs.needsNoCredentialsNow());
     when(interpreter.getProperty("injectCredentials")).thenReturn("true");
     assertFalse("Zeppelin puts them into the code before the commit", runs.needsNoCredentialsNow());
+  }
+
+  /** With zeppelin.credentials.persist=false. */
+  @Test
+  public void aRunKeepsZeppelinsCredentialsIfTheyAreNotShared() throws Exception {
+    begin();
+    AuthenticationInfo user = new AuthenticationInfo("ann");
+    UserCredentials own = new UserCredentials();
+    user.setUserCredentials(own);
+    when(member.noteRuns().sends(any(), any())).thenReturn(OptionalLong.of(7));
+    when(member.access().credentials()).thenReturn(null);
+    runs.reaches(null, InterpreterContext.builder().setAuthenticationInfo(user).build());
+    assertSame(own, user.getUserCredentials());
   }
 
   @Test

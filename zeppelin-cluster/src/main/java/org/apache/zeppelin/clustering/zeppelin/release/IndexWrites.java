@@ -20,8 +20,6 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin(IndexWrites.PURPOSE)
 public final class IndexWrites {
 
-
-
   static final String PURPOSE = "commit several changes of the search index together";
 
   private static final String INDEX = "org.apache.zeppelin.search.LuceneSearch";
@@ -81,7 +79,7 @@ public final class IndexWrites {
       }
     } catch (IOException | RuntimeException e) {
       // No static logger: the command "verify" reads the constants above, and has no SLF4J.
- LoggerFactory.getLogger(IndexWrites.class).warn("Search index not committed", e);
+      LoggerFactory.getLogger(IndexWrites.class).warn("Search index not committed", e);
     }
   }
 }
