@@ -61,7 +61,7 @@ public final class IndexFollower {
   }
 
   /**
-   * @param file must be lost together with the index; empty if search is disabled
+   * @param file empty if search is disabled. If it outlives the index, only changed notes return
    */
   public IndexFollower(Metadata metadata, Optional<Path> file, Index index) {
     this.metadata = metadata;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.tree;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -49,7 +52,9 @@ public final class StorageListing implements MetadataListener {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
 
-  private static final int COMMITTED_TOGETHER = 1_000;
+  /** Leaves room in the smallest message that the settings allow. */
+  private static final int REQUEST_BYTES = 48 << 10;
+
   private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
@@ -157,11 +162,15 @@ public final class StorageListing implements MetadataListener {
     }
     long listed = EntryCommands.version(view.get(Keys.STORAGE_LISTED));
     EntryValue mark = EntryValue.lock(new LockEntry(servers.id(), ""));
-    for (int from = 0; from < commands.size() || listed == 0; from += COMMITTED_TOGETHER) {
-      int to = Math.min(from + COMMITTED_TOGETHER, commands.size());
-      List<Command> part = new ArrayList<>(commands.subList(from, to));
+    Iterator<Command> next = commands.iterator();
+    while (next.hasNext() || listed == 0) {
+      List<Command> part = new ArrayList<>();
+      for (int bytes = 0; next.hasNext() && bytes < REQUEST_BYTES; ) {
+        part.add(next.next());
+        bytes += Codec.encode(Iterables.getLast(part)).length;
+      }
       // The tree exists only when the first listing is complete.
-      boolean marks = listed > 0 || to == commands.size();
+      boolean marks = listed > 0 || !next.hasNext();
       part.add(
           marks
               ? EntryCommands.set(Keys.STORAGE_LISTED, listed, mark)

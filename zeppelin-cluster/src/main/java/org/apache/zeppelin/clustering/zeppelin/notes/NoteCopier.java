@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
@@ -45,6 +46,9 @@ final class NoteCopier {
 
   /** Notes that are claimed together, and the length of their texts. */
   private static final int COPIED_TOGETHER = 1_024;
+
+  /** After a failure: these fit into the smallest message that the settings allow. */
+  private static final int COPIED_AFTER_FAILURE = 256;
 
   private static final int BYTES_TOGETHER = 4 << 20;
 
@@ -73,6 +77,8 @@ final class NoteCopier {
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   private final ExecutorService threads = DaemonThreads.pool("cluster-import-notes", THREADS);
+
+  private int together = COPIED_TOGETHER;
 
   NoteCopier(
       Metadata metadata,
@@ -122,9 +128,7 @@ final class NoteCopier {
   int copyNext(Iterator<NoteInfo> notes) throws IOException {
     Map<String, FormerNotes.Content> read = new LinkedHashMap<>();
     int taken = 0;
-    for (long bytes = 0;
-        notes.hasNext() && taken < COPIED_TOGETHER && bytes < BYTES_TOGETHER;
-        taken++) {
+    for (long bytes = 0; notes.hasNext() && taken < together && bytes < BYTES_TOGETHER; taken++) {
       NoteInfo info = notes.next();
       try {
         FormerNotes.Content content = former.read(info);
@@ -135,8 +139,13 @@ final class NoteCopier {
         notRead(info.getId(), e);
       }
     }
-    conflicts.record(read);
-    claimer.whileUnused(read.keySet(), claimed -> copy(claimed, read));
+    try {
+      conflicts.record(read);
+      claimer.whileUnused(read.keySet(), claimed -> copy(claimed, read));
+    } catch (IOException | MetadataException e) {
+      together = COPIED_AFTER_FAILURE;
+      throw e;
+    }
     return taken;
   }
 

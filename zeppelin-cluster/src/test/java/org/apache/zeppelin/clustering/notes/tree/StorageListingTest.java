@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
@@ -109,6 +112,28 @@ public class StorageListingTest {
 
   private Set<String> behind() {
     return metadata.local().versions(Keys.FILE_PREFIX).keySet();
+  }
+
+  /** 64 KiB is the lowest value of zeppelin.cluster.message.max.bytes. */
+  @Test
+  public void eachRequestOfALargeListingFitsIntoTheSmallestMessage() throws IOException {
+    Map<String, String> many = new TreeMap<>();
+    for (int i = 0; i < 1_500; i++) {
+      many.put("2T" + i, "/" + "\u00e4".repeat(i % 2 == 0 ? 400 : 1) + i);
+    }
+    List<Integer> sizes = new ArrayList<>();
+    measureNextCommit(sizes);
+    reload(many);
+    assertEquals(many, metadata.paths());
+    assertTrue(sizes.toString(), Collections.max(sizes) < 64 << 10);
+  }
+
+  private void measureNextCommit(List<Integer> sizes) {
+    metadata.beforeNextCommit(
+        commands -> {
+          sizes.add(commands.stream().mapToInt(command -> Codec.encode(command).length).sum());
+          measureNextCommit(sizes);
+        });
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
@@ -580,6 +581,20 @@ public class NoteImportTest {
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
     assertFalse(imports.attempt());
     assertTrue("notes: " + paths().size(), paths().size() > 40);
+    assertTrue(imports.attempt());
+    assertEquals(1_102, paths().size());
+  }
+
+  /** zeppelin.cluster.message.max.bytes can be as low as 64 KiB. */
+  @Test
+  public void theImportEndsIfARequestCannotClaimAThousandNotes() throws IOException {
+    for (int i = 0; i < 1_100; i++) {
+      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
+    }
+    doThrow(new IOException("too large"))
+        .when(claimer)
+        .whileUnused(argThat(ids -> ids.size() > 256), any());
+    imports.attempt();
     assertTrue(imports.attempt());
     assertEquals(1_102, paths().size());
   }
