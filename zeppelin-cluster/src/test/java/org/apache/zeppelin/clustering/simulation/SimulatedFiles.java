@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
@@ -62,6 +63,11 @@ final class SimulatedFiles implements FileStore {
     } catch (IOException e) {
       Trace.say("removed during the listing: " + directory);
     }
+  }
+
+  @Override
+  public Set<String> ids() throws IOException {
+    return list().keySet();
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The files of the notes in a shared storage. A file is named by id and path. Thread safe. */
@@ -40,6 +41,9 @@ public interface FileStore {
 
   /** Returns the paths by note id. A file that is moved or replaced meanwhile can be missing. */
   Map<String, String> list() throws IOException;
+
+  /** As {@link #list}, but also with the ids in a second storage. */
+  Set<String> ids() throws IOException;
 
   boolean exists(String noteId, String path);
 

@@ -245,7 +245,7 @@ public final class SharedFiles implements MetadataListener {
   private void forgetDeleted() throws IOException {
     Set<String> noteIds = Set.copyOf(deleted);
     nextListing = checks + MAX_SKIPPED_CHECKS;
-    Set<String> listed = store.list().keySet();
+    Set<String> listed = store.ids();
     List<List<Command>> requests = new ArrayList<>();
     for (String noteId : Sets.difference(noteIds, listed)) {
       requests.add(
@@ -253,7 +253,9 @@ public final class SharedFiles implements MetadataListener {
               EntryCommands.requireAbsent(Keys.path(noteId)),
               EntryCommands.remove(Keys.permission(noteId))));
     }
-    commitEach(requests);
+    for (List<List<Command>> part : Lists.partition(requests, MOVED_TOGETHER)) {
+      commitEach(part);
+    }
     deleted.removeAll(noteIds);
     nextListing = checks + listed.size() / LISTED_PER_CHECK;
   }

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
@@ -88,6 +90,15 @@ public final class RepoFiles implements FileStore {
       LOGGER.warn("Files without a valid id after the last '_' of their names are not listed");
     }
     return paths;
+  }
+
+  @Override
+  public Set<String> ids() throws IOException {
+    Set<String> ids = new HashSet<>();
+    for (NotebookRepo storage : storages) {
+      ids.addAll(storage.list(AuthenticationInfo.ANONYMOUS).keySet());
+    }
+    return ids;
   }
 
   @Override

@@ -7,11 +7,13 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.atMost;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doCallRealMethod;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
@@ -68,7 +70,7 @@ public class TreeActionsTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
+  private final InMemoryMetadata metadata = spy(new InMemoryMetadata(Format.TREE));
   private final TreeActions.Member member = mock(TreeActions.Member.class);
   private final Deque<Runnable> duringSave = new ArrayDeque<>();
   private NoteDirectory directory;
@@ -287,6 +289,39 @@ public class TreeActionsTest {
     files.check();
     assertEquals(Set.of("/a/former name_1"), directory.texts().keySet());
     assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+  }
+
+  /** A reload copies it into the first storage. */
+  @Test
+  public void aRemovedNoteKeepsItsPermissionsIfTheSecondStorageHasAFileWithItsId()
+      throws IOException {
+    NotebookRepo second = mock(NotebookRepo.class);
+    when(second.list(any())).thenReturn(Map.of("1", new NoteInfo("1", "/former name")));
+    stored("1", "/a/x");
+    stored("2", "/a/y");
+    actions.removeFolder("/a", USER);
+    store.opened(List.of(storage, second));
+    files.check();
+    assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+  }
+
+  /** A server with too many unanswered requests refuses those of its users. */
+  @Test
+  public void thePermissionsOfManyRemovedNotesAreDeletedInParts() throws IOException {
+    for (int i = 0; i < 300; i++) {
+      stored("n" + i, "/a/" + i);
+    }
+    actions.removeFolder("/a", USER);
+    clearInvocations(metadata);
+    files.check();
+    assertEquals(Set.of(), ids(Keys.PERMISSION_PREFIX));
+    long sentBeforeAnAnswer =
+        mockingDetails(metadata).getInvocations().stream()
+            .map(call -> call.getMethod().getName())
+            .takeWhile(name -> !name.equals("applied"))
+            .filter("commit"::equals)
+            .count();
+    assertTrue("requests: " + sentBeforeAnAnswer, sentBeforeAnAnswer < 300);
   }
 
   @Test
