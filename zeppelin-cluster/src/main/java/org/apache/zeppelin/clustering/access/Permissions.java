@@ -44,6 +44,11 @@ public final class Permissions {
 
   private static final long FIRST_SESSION_MILLIS = 4_000;
 
+  /** Why access to a note without committed permissions is denied. */
+  public static final String MISSING =
+      "the cluster has no permissions for this note; an administrator must reload the list of notes"
+          + " from the storage";
+
   private final Metadata metadata;
   private final Servers servers;
   private final NoteOwners owners;
@@ -67,13 +72,15 @@ public final class Permissions {
   /**
    * Returns the permissions of a note.
    *
-   * @return empty if the note has no permissions; a denial if this server cannot read them
+   * @return empty if the note has no permissions; a denial for that during a listing, and if this
+   *     server cannot read them
    */
   public Optional<Permission> of(String noteId) {
     Listing all = listing.get();
     try {
       if (all != null) {
-        return all.of(noteId);
+        // A list filters what was collected earlier, also of notes that were removed since.
+        return all.of(noteId).or(() -> Optional.of(Permission.denied(MISSING)));
       }
       String key = Keys.permission(noteId);
       servers.requireSession(FIRST_SESSION_MILLIS);

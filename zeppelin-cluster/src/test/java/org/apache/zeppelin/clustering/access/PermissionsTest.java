@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -73,6 +74,20 @@ public class PermissionsTest extends PermissionServers {
       permissions.get(0).change("n", p -> ANNS);
       nodes.get(1).metadata.get(Keys.permission("n")).get();
       assertEquals(Optional.of(ANNS), lister.of("n"));
+    } finally {
+      lister.endListing();
+    }
+  }
+
+  /** Lists filter what was collected earlier: jobs, hits and runs of a note that is removed now. */
+  @Test
+  public void aListingDeniesARemovedNoteToEverybody() throws Exception {
+    make(0, "n", ANNS);
+    nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.permission("n")))).get();
+    Permissions lister = permissions.get(1);
+    lister.beginListing();
+    try {
+      assertEquals(Optional.of(false), lister.of("n").map(Permission::known));
     } finally {
       lister.endListing();
     }

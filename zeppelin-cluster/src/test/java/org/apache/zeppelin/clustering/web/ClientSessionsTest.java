@@ -19,6 +19,8 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
@@ -36,6 +38,7 @@ public class ClientSessionsTest {
   private static final String NOTE = "2AAAAAAAA";
 
   private final Metadata metadata = mock(Metadata.class);
+  private final InMemoryMetadata applied = new InMemoryMetadata(Format.TREE);
   private final ClientSessions.Rights rights = mock(ClientSessions.Rights.class);
   private final ClientSessions.Zeppelin zeppelin = mock(ClientSessions.Zeppelin.class);
   private final ClientSessions sessions = new ClientSessions(metadata, rights, zeppelin);
@@ -49,6 +52,8 @@ public class ClientSessionsTest {
             .setValue(EntryValue.clientSession(new ClientSessionEntry(NOTE, "sample")));
     when(metadata.get(Keys.clientSession(ID)))
         .thenReturn(CompletableFuture.completedFuture(Optional.of(entry)));
+    applied.setOwners(NOTE, "ann");
+    when(metadata.local()).thenAnswer(call -> applied.local());
     when(metadata.commit(any()))
         .thenReturn(CompletableFuture.completedFuture(new Result().setCode(ResultCode.OK)));
     when(rights.allowed(any(), anyCollection(), anySet())).thenReturn(Set.of(NOTE));
@@ -77,6 +82,15 @@ public class ClientSessionsTest {
             List.of(
                 EntryCommands.remove(Keys.permission(NOTE)),
                 EntryCommands.remove(Keys.clientSession(ID))));
+  }
+
+  @Test
+  public void aSessionWithoutItsNoteCanBeStoppedButNotUsed() throws IOException {
+    assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
+    applied.apply(EntryCommands.remove(Keys.permission(NOTE)));
+    when(rights.allowed(any(), anyCollection(), anySet())).thenReturn(Set.of());
+    assertEquals(Optional.empty(), sessions.noteOf(ID));
+    assertEquals(200, delete(404));
   }
 
   @Test

@@ -26,10 +26,6 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 @TouchesZeppelin("decide by the permissions that are committed")
 public final class PermissionGateway {
 
-  private static final String UNKNOWN =
-      "the cluster has no permissions for this note; an administrator must reload the list of notes"
-          + " from the storage";
-
   private final Permissions permissions;
   private final NoteManager notes;
   private final ZeppelinConfiguration configuration;
@@ -70,7 +66,7 @@ public final class PermissionGateway {
     }
     // If the note does not exist, allow the access, so that Zeppelin reports the missing note.
     return notes.getNotesInfo().containsKey(noteId)
-        ? Permission.denied(UNKNOWN)
+        ? Permission.denied(Permissions.MISSING)
         : Permission.PUBLIC;
   }
 

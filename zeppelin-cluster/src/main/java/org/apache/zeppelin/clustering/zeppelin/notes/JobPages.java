@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.rpc.JobCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -116,8 +118,11 @@ public final class JobPages implements JobCalls, AutoCloseable {
     }
     List<NoteJobInfo> jobs = new ArrayList<>();
     for (JsonObject job : found) {
+      String noteId = job.get("noteId").getAsString();
+      // In this order: Zeppelin's check passes for a note that was removed meanwhile.
       if (job.get("unixTimeLastRun").getAsLong() > sinceMillis
-          && permissions.isOwner(context.getUserAndRoles(), job.get("noteId").getAsString())) {
+          && permissions.isOwner(context.getUserAndRoles(), noteId)
+          && services.metadata().local().get(Keys.permission(noteId)).isPresent()) {
         jobs.add(gson.fromJson(job, NoteJobInfo.class));
       }
     }
@@ -227,7 +232,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
     JsonObject message = gson.fromJson(text, JsonObject.class);
     JsonObject running = message.getAsJsonObject("data").getAsJsonObject("noteRunningJobs");
     JsonArray all = running == null ? null : running.getAsJsonArray("jobs");
-    if (all == null || all.size() == 0) {
+    if (all == null || all.size() == 0 || isRemoval(all)) {
       // Messages without jobs, such as the number of browsers on the page, are for all users.
       return Optional.of(text);
     }
@@ -241,6 +246,12 @@ public final class JobPages implements JobCalls, AutoCloseable {
     }
     running.add("jobs", shown);
     return shown.size() == 0 ? Optional.empty() : Optional.of(message.toString());
+  }
+
+  /** Zeppelin reports the removal of a note by a job that has only its id. */
+  private static boolean isRemoval(JsonArray jobs) {
+    return jobs.size() == 1
+        && new JsonPrimitive(true).equals(jobs.get(0).getAsJsonObject().get("isRemoved"));
   }
 
   @Override

@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anySet;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
@@ -12,6 +14,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -58,6 +65,45 @@ public class JobPagesTest {
           "{\"op\":\"LIST_UPDATE_NOTE_JOBS\",\"data\":{\"noteRunningJobs\":{\"jobs\":[]}}}"
         }) {
       assertEquals(Optional.of(message), shown(message));
+    }
+  }
+
+  /** Nobody owns the note any more, and the message has only its id. */
+  @Test
+  public void theRemovalOfANoteReachesEveryPage() {
+    String removal =
+        JOBS.replace(",{\"noteId\":\"his\"}", "").replace("}]", ",\"isRemoved\":true}]");
+    assertEquals(Optional.of(removal), shown(removal));
+  }
+
+  @Test
+  public void listLeavesOutANoteThatWasRemovedAfterItsJobWasRead() throws IOException {
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
+    metadata.setOwners("kept", "ann");
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.settings().zeppelin().isJobManagerEnabled()).thenReturn(true);
+    when(services.metadata()).thenReturn(metadata);
+    NoteManager notes = mock(NoteManager.class);
+    when(notes.getNotesInfo()).thenReturn(Map.of("kept", "/a", "gone", "/b"));
+    NoteOwners owners = mock(NoteOwners.class);
+    when(owners.owned()).thenReturn(List.of("kept", "gone"));
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    when(zeppelin.withNote(any(), any(), anyBoolean(), any()))
+        .thenAnswer(
+            call ->
+                new Gson()
+                    .fromJson(
+                        "{unixTimeLastRun: 2, noteId: " + call.getArgument(1) + "}",
+                        JsonObject.class));
+    // The answer for a note that does not exist.
+    AuthorizationService permissions = mock(AuthorizationService.class);
+    when(permissions.isOwner(anySet(), anyString())).thenReturn(true);
+    try (JobPages pages = new JobPages(services, zeppelin, notes, null, owners, rights, null)) {
+      ServiceContext ann = new ServiceContext(new AuthenticationInfo("ann"), Set.of("ann"));
+      String jobs =
+          new Gson().toJson(pages.list(permissions, 1, ann, new SimpleServiceCallback<>()));
+      assertEquals(
+          jobs, List.of(true, false), List.of(jobs.contains("kept"), jobs.contains("gone")));
     }
   }
 
