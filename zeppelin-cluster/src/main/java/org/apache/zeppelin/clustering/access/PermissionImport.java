@@ -39,17 +39,21 @@ public final class PermissionImport {
   /**
    * Commits the permissions that Zeppelin had without the cluster.
    *
+   * @param listed the state in which the caller found the notes. Those with permissions there get
+   *     none: if they lack them now, they were removed
    * @param noteIds all notes
    * @param before returns the permissions that Zeppelin had for a note
    * @throws IOException if not all permissions were imported
    */
-  public void run(Iterable<String> noteIds, Function<String, Permission> before)
+  public void run(
+      MetadataView listed, Iterable<String> noteIds, Function<String, Permission> before)
       throws IOException {
     try {
       MetadataView view = metadata.local();
       Map<String, Permission> batch = new LinkedHashMap<>();
       for (String noteId : noteIds) {
-        if (view.get(Keys.permission(noteId)).isEmpty()) {
+        String key = Keys.permission(noteId);
+        if (listed.version(key) == 0 && view.version(key) == 0) {
           batch.put(noteId, before.apply(noteId));
         }
         if (batch.size() == BATCH) {
@@ -73,12 +77,19 @@ public final class PermissionImport {
    * @param sharedWithLogins false if no note can be private without an entry
    */
   public void runFirst(
-      Iterable<String> noteIds, FormerPermissions file, Permission others, boolean sharedWithLogins)
+      MetadataView listed,
+      Iterable<String> noteIds,
+      FormerPermissions file,
+      Permission others,
+      boolean sharedWithLogins)
       throws IOException {
     try {
       MetadataView view = metadata.local();
       boolean recovered = sharedWithLogins && RecoveryMark.isUnchecked(view);
-      run(noteIds, noteId -> file.of(noteId, recovered ? FormerPermissions.LOCKED : others));
+      run(
+          listed,
+          noteIds,
+          noteId -> file.of(noteId, recovered ? FormerPermissions.LOCKED : others));
       if (recovered) {
         // A conflict means that another server has done the same.
         Blocking.await(metadata.commit(RecoveryMark.checked(view)));

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
@@ -141,19 +142,20 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    * Commits the permissions in Zeppelin's file for notes that have no committed permissions,
    * because they are older than the cluster.
    *
+   * @param listed the state from which the paths were taken
    * @param paths of all notes, by id
    * @throws IOException if the permissions were not committed
    */
-  synchronized void adoptAll(Map<String, String> paths) throws IOException {
+  synchronized void adoptAll(MetadataView listed, Map<String, String> paths) throws IOException {
     if (adopted) {
       // As in Zeppelin, a file that an administrator adds to the storage is a public note.
-      permissionImport.run(paths.keySet(), id -> former().of(id, Permission.PUBLIC));
+      permissionImport.run(listed, paths.keySet(), id -> former().of(id, Permission.PUBLIC));
     } else if (ownStorage) {
       unlockFormerNotes();
       // The notes in the tree can be those of other servers.
-      commit(paths);
+      commit(listed, paths);
     } else {
-      adopt(paths);
+      adopt(listed, paths);
     }
     adopted = true;
   }
@@ -173,19 +175,24 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   @Override
   public void adopt(Map<String, String> paths) throws IOException {
+    // No note can be removed during the import.
+    adopt(metadata.local(), paths);
+  }
+
+  private void adopt(MetadataView listed, Map<String, String> paths) throws IOException {
     report.conflicts(
         FormerPermissions.FILE,
-        commit(paths).stream()
+        commit(listed, paths).stream()
             .map(noteId -> "The permissions of note " + noteId)
             .collect(Collectors.toList()));
   }
 
   /** Returns the notes for which the cluster keeps other permissions. */
-  private List<String> commit(Map<String, String> paths) throws IOException {
+  private List<String> commit(MetadataView listed, Map<String, String> paths) throws IOException {
     FormerPermissions file = former();
     // Without logins, everybody can open all notes anyway.
     Permission others = hasLogins ? file.ofOthers(paths) : Permission.PUBLIC;
-    permissionImport.runFirst(paths.keySet(), file, others, hasLogins && !ownStorage);
+    permissionImport.runFirst(listed, paths.keySet(), file, others, hasLogins && !ownStorage);
     return permissionImport.unlock(paths.keySet(), file);
   }
 

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
@@ -85,7 +86,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
                     follower,
                     gateways.fence(),
                     gateways.storages().files(),
-                    paths -> member.access().adoptAll(paths)))
+                    (listed, paths) -> member.access().adoptAll(listed, paths)))
             : Optional.empty();
   }
 
@@ -164,7 +165,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void compare() throws IOException {
     if (listing.isEmpty()) {
-      member.access().adoptAll(metadata.latest().notes().in("/"));
+      MetadataView listed = metadata.latest();
+      member.access().adoptAll(listed, listed.notes().in("/"));
       return;
     }
     // Zeppelin has read the schedules of the notes that it listed at its start.

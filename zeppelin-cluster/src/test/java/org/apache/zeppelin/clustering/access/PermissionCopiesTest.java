@@ -12,7 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -59,11 +61,23 @@ public class PermissionCopiesTest extends PermissionServers {
     for (int i = 0; i < 450; i++) {
       all.add("old" + i);
     }
-    importTo(1).run(all, id -> readers(ANNS, id));
-    importTo(2).run(all, id -> Permission.PUBLIC);
+    importTo(1).run(nodes.get(1).metadata.local(), all, id -> readers(ANNS, id));
+    importTo(2).run(nodes.get(2).metadata.local(), all, id -> Permission.PUBLIC);
     assertEquals(Optional.of(ANNS), permissions.get(2).of("made"));
     assertEquals(Optional.of(readers(ANNS, "old0")), permissions.get(2).of("old0"));
     assertEquals(Optional.of(readers(ANNS, "old449")), permissions.get(0).of("old449"));
+  }
+
+  /** A server that starts needs seconds between its list of notes and their permissions. */
+  @Test
+  public void aNoteThatWasRemovedAfterTheListGetsNoPermissions() throws Exception {
+    make(0, "removed", ANNS);
+    MetadataView listed = nodes.get(1).metadata.latest();
+    nodes.get(0).metadata.commit(List.of(EntryCommands.remove("permission/removed"))).get();
+    nodes.get(1).metadata.latest();
+    importTo(1).run(listed, List.of("removed", "old"), id -> Permission.PUBLIC);
+    assertEquals(Optional.empty(), permissions.get(2).of("removed"));
+    assertEquals(Optional.of(Permission.PUBLIC), permissions.get(2).of("old"));
   }
 
   private PermissionImport importTo(int server) {

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
@@ -104,7 +105,12 @@ final class SimulatedServer {
     TreeFollower follower = new TreeFollower(metadata, list, true);
     StorageListing listing =
         new StorageListing(
-            metadata, servers, follower, fence, store, paths -> adopt(metadata, paths.keySet()));
+            metadata,
+            servers,
+            follower,
+            fence,
+            store,
+            (listed, paths) -> adopt(metadata, listed, paths.keySet()));
     zeppelin = new SimulatedZeppelin(list, follower, listing, promises);
     openNotes =
         new OpenNotes(
@@ -156,12 +162,12 @@ final class SimulatedServer {
   }
 
   /** Makes the notes without permissions public. */
-  private static void adopt(Metadata metadata, Set<String> noteIds) {
+  private static void adopt(Metadata metadata, MetadataView listed, Set<String> noteIds) {
     EntryValue open =
         EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
     for (String noteId : noteIds) {
       String key = Keys.permission(noteId);
-      if (metadata.local().get(key).isEmpty()) {
+      if (listed.get(key).isEmpty() && metadata.local().get(key).isEmpty()) {
         Blocking.await(metadata.commit(List.of(EntryCommands.set(key, 0, open))));
       }
     }

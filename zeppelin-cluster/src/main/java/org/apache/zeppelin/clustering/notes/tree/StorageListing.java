@@ -74,9 +74,10 @@ public final class StorageListing implements MetadataListener {
   @FunctionalInterface
   public interface FirstPermissions {
     /**
+     * @param listed the state that was compared with the storage
      * @param paths of all notes, by id
      */
-    void commit(Map<String, String> paths) throws IOException;
+    void commit(MetadataView listed, Map<String, String> paths) throws IOException;
   }
 
   public StorageListing(
@@ -129,7 +130,7 @@ public final class StorageListing implements MetadataListener {
     fence.require(session);
     added.addAll(Sets.difference(found.keySet(), paths.keySet()));
     found.forEach((noteId, path) -> paths.compute(noteId, (id, former) -> path.orElse(null)));
-    permissions.commit(paths);
+    permissions.commit(view, paths);
     return commit(view, found);
   }
 

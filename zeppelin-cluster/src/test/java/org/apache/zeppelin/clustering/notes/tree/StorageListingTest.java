@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -96,7 +97,7 @@ public class StorageListingTest {
     listing = new StorageListing(metadata, servers, follower, fence, store, this::permit);
   }
 
-  private void permit(Map<String, String> paths) {
+  private void permit(MetadataView listed, Map<String, String> paths) {
     paths.keySet().stream().filter(id -> !hasPermissions(id)).forEach(metadata::setOwners);
   }
 

@@ -119,7 +119,7 @@ public class TreeActionsTest {
             System::nanoTime);
     StorageListing listing =
         new StorageListing(
-            metadata, servers, follower, directory.fence, directory.files, paths -> {});
+            metadata, servers, follower, directory.fence, directory.files, (listed, paths) -> {});
     listing.reload();
     // Without the hooks, the storage names a file by the path in memory, like a remote one.
     store = spy(directory.files);
