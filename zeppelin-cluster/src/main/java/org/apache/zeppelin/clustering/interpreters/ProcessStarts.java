@@ -240,7 +240,7 @@ final class ProcessStarts {
   private long claimAgain(GroupRequest request, long epoch) throws IOException {
     Optional<Entry> claim =
         Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())));
-    if (claim.isEmpty() || claim.get().getEpoch() == epoch) {
+    while (claim.isEmpty() || claim.get().getEpoch() == epoch) {
       String session = servers.requireSession();
       // The claim is missing if the process ran briefly and ended.
       List<Command> commands =
@@ -252,6 +252,11 @@ final class ProcessStarts {
       if (again.getCode() == ResultCode.OK) {
         return again.getIndex();
       }
+      if (again.getCode() != ResultCode.CONFLICT) {
+        break;
+      }
+      // The manager of the failed process may have changed or deleted its entry meanwhile.
+      claim = Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())));
     }
     throw new IOException(
         "Another server has taken over the start of interpreter "
