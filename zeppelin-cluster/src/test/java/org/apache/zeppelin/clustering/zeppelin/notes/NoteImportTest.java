@@ -226,8 +226,8 @@ public class NoteImportTest {
     meanwhile.run();
     List<String> unused = new ArrayList<>(noteIds);
     unused.removeAll(claimed);
-    for (String noteId : unused) {
-      action.run(List.of(noteId));
+    if (!unused.isEmpty()) {
+      action.run(unused);
     }
     return unused;
   }
@@ -248,6 +248,13 @@ public class NoteImportTest {
   public void thePermissionsOfAllNotesAreCommittedBeforeTheFirstNote() {
     imports.attempt();
     assertEquals(List.of("permissions [n1, n2]", "n1", "n2"), steps);
+  }
+
+  @Test
+  public void smallNotesWithoutRevisionsAreSavedTogether() throws IOException {
+    assertTrue(imports.attempt());
+    verify(storage).importNotes(argThat(together -> together.size() == 2));
+    verify(storage, times(0)).importNote(any());
   }
 
   @Test
