@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,7 +23,6 @@ import org.apache.zeppelin.clustering.notes.NoteClaims;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteReleaser;
-import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.NoteTakers;
 import org.apache.zeppelin.clustering.notes.NoteUses;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
@@ -124,11 +124,13 @@ public final class OpenNotes implements AutoCloseable {
     OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
     this.requests =
         new UserRequests(
+            servers,
+            calls,
             notes,
             uses,
             views,
-            new BrowserForwarder(servers, calls, views, release),
             new RestForwarder(calls, peers, settings, release),
+            release,
             this::requestEnded);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
@@ -288,6 +290,36 @@ public final class OpenNotes implements AutoCloseable {
     }
   }
 
+  /**
+   * Keeps a note on this server during a run that no user has started, such as a scheduled run.
+   * This server claims a note that has no owner.
+   *
+   * @param certain true to read the latest committed owner, false to use this server's replica
+   * @return the other server that owns the note. Empty if this server owns it; the note then stays
+   *     here until {@link #endRun}
+   * @throws IOException if the owner cannot be determined, with a message for the user
+   */
+  public Optional<String> beginRun(String noteId, boolean certain) throws IOException {
+    if (!uses.enter(noteId)) {
+      throw new IOException(
+          "Note " + noteId + " is moving to another server. Try again in a moment");
+    }
+    boolean here = false;
+    try {
+      Optional<String> other = owners.otherOwner(noteId, certain);
+      here = other.isEmpty();
+      return other;
+    } finally {
+      if (!here) {
+        uses.exit(noteId);
+      }
+    }
+  }
+
+  public void endRun(String noteId) {
+    uses.exit(noteId);
+  }
+
   /** Lets the note of the calling thread's request move, although the request is not answered. */
   public void endUseByRequest() {
     uses.exitAll();
@@ -327,11 +359,6 @@ public final class OpenNotes implements AutoCloseable {
   /** Handles the requests of this server's users. */
   public UserRequests requests() {
     return requests;
-  }
-
-  /** For runs that no user has started. */
-  public NoteRuns runs() {
-    return new NoteRuns(owners, uses);
   }
 
   @Override

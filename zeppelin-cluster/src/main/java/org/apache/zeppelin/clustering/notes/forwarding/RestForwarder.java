@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -81,11 +80,6 @@ final class RestForwarder {
       }
       pause(MAX_PAUSE_MILLIS);
     }
-  }
-
-  /** Forwarded REST calls and messages of browsers. */
-  OperationMetrics metrics() {
-    return owners.metrics();
   }
 
   private static IOException lost(String owner, TException e) {

@@ -3,14 +3,20 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteUses;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
+import org.apache.zeppelin.clustering.rpc.wire.BrowserRef;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
+import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
  * Sends the requests of this server's users to the owners of their notes. If this server is the
@@ -18,29 +24,35 @@ import org.apache.zeppelin.clustering.rpc.wire.RestCall;
  */
 public final class UserRequests {
 
+  private final Servers servers;
+  private final OwnerCalls owners;
   private final LocalNotes notes;
   private final NoteUses uses;
   private final Views views;
-  private final BrowserForwarder browsers;
   private final RestForwarder rest;
+  private final String release;
   private final Consumer<String> ended;
 
   /**
    * @param ended gets the id of a note when a request no longer uses it
    */
   UserRequests(
+      Servers servers,
+      OwnerCalls owners,
       LocalNotes notes,
       NoteUses uses,
       Views views,
-      BrowserForwarder browsers,
       RestForwarder rest,
+      String release,
       Consumer<String> ended) {
-    this.ended = ended;
+    this.servers = servers;
+    this.owners = owners;
     this.notes = notes;
     this.uses = uses;
     this.views = views;
-    this.browsers = browsers;
     this.rest = rest;
+    this.release = release;
+    this.ended = ended;
   }
 
   /**
@@ -52,7 +64,71 @@ public final class UserRequests {
    */
   public boolean forward(LocalBrowser browser, BrowserCall call) throws IOException {
     uses.exitAll();
-    return browsers.forward(browser, call);
+    Optional<View> known = views.known(browser);
+    Optional<String> lookedAt = known.flatMap(View::noteId);
+    Optional<String> wanted = call.aboutViewed() ? lookedAt.or(call::noteId) : call.noteId();
+    if (wanted.isEmpty()) {
+      return false;
+    }
+    String noteId = wanted.get();
+    AtomicReference<BrowserRef> visit = new AtomicReference<>();
+    Optional<OwnerCalls.Answer<BrowserAnswer>> answer;
+    try {
+      answer =
+          owners.call(
+              noteId,
+              call.opensNote(),
+              (server, client) -> {
+                // Created for each attempt, because the session may have changed.
+                visit.set(visit(browser, server, call.opensNote() ? noteId : null));
+                return client.browserMessage(message(visit.get(), noteId, call));
+              });
+    } catch (IOException | RuntimeException e) {
+      if (call.opensNote()) {
+        views.known(browser).ifPresent(view -> view.failed(noteId));
+      }
+      throw e;
+    }
+    if (answer.isEmpty()) {
+      if (call.aboutViewed() && lookedAt.isPresent()) {
+        known.get().looksHere();
+        browser.lookAt(noteId);
+      }
+      return false;
+    }
+    views
+        .numbered(visit.get().getNumber())
+        .ifPresent(present -> answered(present, noteId, call, answer.get().value()));
+    return true;
+  }
+
+  /**
+   * @throws UnavailableException if this server has no session now; nothing was sent then, and the
+   *     call is repeated
+   */
+  private BrowserRef visit(LocalBrowser browser, String server, String opened)
+      throws UnavailableException {
+    String session =
+        servers
+            .session()
+            .orElseThrow(() -> new UnavailableException("this server has no session now"));
+    Visit visit = views.of(browser).visit(server, session, opened);
+    return new BrowserRef(servers.id(), session, visit.number());
+  }
+
+  private BrowserMessage message(BrowserRef browser, String noteId, BrowserCall call) {
+    return new BrowserMessage(
+        browser, noteId, call.user(), call.aboutViewed(), call.text(), release);
+  }
+
+  private static void answered(Visit visit, String noteId, BrowserCall call, BrowserAnswer answer) {
+    // While the owner is still reading the note, the browser already counts as showing it.
+    String viewed = call.opensNote() && !answer.isFinished() ? noteId : answer.getViewed();
+    if (call.opensNote() && !noteId.equals(viewed)) {
+      visit.view().refused(noteId, visit);
+    } else if (viewed != null) {
+      visit.view().looksAt(viewed, visit);
+    }
   }
 
   /**
@@ -94,7 +170,7 @@ public final class UserRequests {
 
   /** Requests that this server has forwarded to the owners of notes. */
   public OperationMetrics forwarded() {
-    return rest.metrics();
+    return owners.metrics();
   }
 
   /**

@@ -14,15 +14,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
+import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteConnections;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.ticket.TicketContainer;
@@ -203,16 +207,7 @@ public final class Browsers implements RemoteBrowser.Factory {
         server.get().orElseThrow(() -> new IllegalStateException("Zeppelin is still starting"));
     NotebookSocket socket = zeppelin.remoteBrowser(name, text -> pass(text, out));
     remoteBrowsers.add(socket);
-    return new ZeppelinRemoteBrowser(
-        present,
-        socket,
-        tickets,
-        subscriptions,
-        audit,
-        () -> {
-          remoteBrowsers.remove(socket);
-          subscriptions.left(socket);
-        });
+    return new ZeppelinRemoteBrowser(present, socket);
   }
 
   @Override
@@ -227,6 +222,64 @@ public final class Browsers implements RemoteBrowser.Factory {
   private void pass(String text, Consumer<String> out) {
     if (!BrowserMessage.operationOf(text).equals("NOTES_INFO")) {
       out.accept(text);
+    }
+  }
+
+  /**
+   * Represents a browser that is connected to another server. Zeppelin handles it like a websocket
+   * connection of this server.
+   */
+  @TouchesZeppelin("let browsers of other servers use this server's notes")
+  private final class ZeppelinRemoteBrowser implements RemoteBrowser {
+
+    private final NotebookServer receiver;
+    private final NotebookSocket socket;
+
+    private ZeppelinRemoteBrowser(NotebookServer receiver, NotebookSocket socket) {
+      this.receiver = receiver;
+      this.socket = socket;
+    }
+
+    @Override
+    public void receive(BrowserCall call) {
+      MessageHead head = MessageHead.of(call.text());
+      Optional<TicketContainer.Entry> sender =
+          tickets.apply(head).filter(entry -> entry.getPrincipal().equals(call.user()));
+      String noteId = call.noteId().orElse(null);
+      if (sender.isEmpty()) {
+        // The user has logged out since the browser's server checked the ticket.
+        audit.notLoggedIn(head.operation(), call.user(), noteId);
+        return;
+      }
+      subscriptions.spoke(socket, call.user());
+      if (call.aboutViewed() && viewed().filter(v -> v.equals(noteId)).isEmpty()) {
+        // The browser opened the note while another server owned it.
+        try {
+          subscriptions.subscribe(socket, noteId);
+        } catch (NotPermittedException e) {
+          audit.begin(head.operation(), call.user(), call.text());
+          audit.about(noteId);
+          audit.end(Outcome.REFUSED);
+          ZeppelinBrowser.send(socket, BrowserMessage.denied(e.getMessage()));
+          return;
+        }
+      }
+      receiver.onMessage(
+          socket, BrowserMessage.withTicket(call.text(), head, sender.get().getTicket()));
+    }
+
+    @Override
+    public Optional<String> viewed() {
+      return Optional.ofNullable(receiver.getConnectionManager().getAssociatedNoteId(socket));
+    }
+
+    @Override
+    public void close() {
+      remoteBrowsers.remove(socket);
+      subscriptions.left(socket);
+      ConnectionManager connections = receiver.getConnectionManager();
+      connections.removeConnectionFromAllNote(socket);
+      connections.removeUserConnection(socket.getUser(), socket);
     }
   }
 }

@@ -135,10 +135,7 @@ public final class MessageRouter {
     }
   }
 
-  /**
-   * Returns the sender of a message that another server forwarded; see {@link
-   * ZeppelinRemoteBrowser}.
-   */
+  /** Returns the sender of a message that another server forwarded; see {@link Browsers#open}. */
   private static Optional<TicketContainer.Entry> passedOn(MessageHead head) {
     return head.principal()
         .map(TicketContainer.instance::getTicketEntry)

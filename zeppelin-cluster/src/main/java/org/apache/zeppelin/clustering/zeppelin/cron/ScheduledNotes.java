@@ -11,7 +11,6 @@ import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.cron.CronNoteClaims;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -81,11 +80,10 @@ public final class ScheduledNotes implements AutoCloseable {
   }
 
   private static CronNoteClaims ownership(OpenNotes open) {
-    NoteRuns runs = open.runs();
     return new CronNoteClaims() {
       @Override
       public Optional<String> use(String noteId, boolean certain) throws IOException {
-        return runs.begin(noteId, certain);
+        return open.beginRun(noteId, certain);
       }
 
       @Override
@@ -95,7 +93,7 @@ public final class ScheduledNotes implements AutoCloseable {
 
       @Override
       public void end(String noteId) {
-        runs.end(noteId);
+        open.endRun(noteId);
       }
     };
   }

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
+import org.apache.zeppelin.clustering.notes.NoteUses;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Test;
 
@@ -19,8 +20,9 @@ public class BrowserForwarderTest {
   private final OwnerCalls owners = mock(OwnerCalls.class);
   private final Views views = new Views(visit -> {});
   private final LocalBrowser browser = mock(LocalBrowser.class);
-  private final BrowserForwarder forwarder =
-      new BrowserForwarder(mock(Servers.class), owners, views, "release");
+  private final UserRequests forwarder =
+      new UserRequests(
+          mock(Servers.class), owners, null, new NoteUses(() -> 0), views, null, "release", null);
 
   private void fail(boolean opensNote) {
     BrowserCall call = new BrowserCall("note", false, opensNote, "ann", "text");
