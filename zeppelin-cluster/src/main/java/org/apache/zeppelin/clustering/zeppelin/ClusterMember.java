@@ -244,13 +244,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             names -> lateList(gateways.access().permissions().service(), names));
     this.access =
         new MemberAccess(
-            services,
-            openNotes.owners(),
-            known,
-            gateways.access().permissions(),
-            gateways.access().credentials(),
-            subscriptions,
-            this::showNotes);
+            services, openNotes.owners(), known, gateways.access(), subscriptions, this::showNotes);
     this.cron =
         new ScheduledNotes(
             services, zeppelin, notebook, known, storage, openNotes, gateways.jobs(), noteRuns);

@@ -109,13 +109,7 @@ final class Gateways implements AutoCloseable {
     this.fence = new StorageFence(services.metadata());
     this.storages =
         new SharedStorages(
-            settings.zeppelin(),
-            zeppelin,
-            joined::await,
-            () -> joined.present().isPresent(),
-            fence,
-            own,
-            new ConfigurationCopy(services)::keepRemote);
+            settings.zeppelin(), zeppelin, joined, fence, own, new ConfigurationCopy(services));
     this.clientSessions = clientSessions();
     this.notices =
         new Notices(serverId, peers, services.service(), callMillis, System::currentTimeMillis);

@@ -18,17 +18,13 @@ import org.apache.zeppelin.clustering.access.PermissionImport;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
-import org.apache.zeppelin.clustering.install.OriginalFiles;
-import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.PermissionGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
-import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentials;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinSeal;
 import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListSender;
@@ -49,6 +45,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   /** A user who has lost a role can receive changes of a note for this time. */
   private static final long SUBSCRIPTION_CHECK_SECONDS = 5;
 
+  private final ClusterServices services;
   private final ZeppelinPermissions ownPermissions;
   private final Permissions permissions;
   private final PermissionImport permissionImport;
@@ -60,12 +57,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private final Subscriptions subscriptions;
   private final NoteListSender noteList;
   private final ScheduledExecutorService executor;
-  private final OriginalFiles originals;
-  private final InstallReport report;
   private final boolean hasLogins;
-  private final boolean ownStorage;
-  private final Metadata metadata;
-  private final Optional<Path> formerDirectory;
 
   /** Null before the first use. */
   private FormerPermissions former;
@@ -80,20 +72,14 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
       ClusterServices services,
       NoteOwners owners,
       NoteManager notes,
-      ZeppelinPermissions ownPermissions,
-      ZeppelinCredentials ownCredentials,
+      AccessGateway own,
       Subscriptions subscriptions,
       Runnable show) {
+    this.services = services;
     this.subscriptions = subscriptions;
     ZeppelinConfiguration configuration = services.settings().zeppelin();
-
-    this.originals = services.originals();
-    this.report = services.report();
     this.hasLogins = !configuration.getShiroPath().isBlank();
-    this.ownStorage = services.storage().isPresent();
-    this.metadata = services.metadata();
-    this.formerDirectory = services.settings().storage().formerDirectory();
-    this.ownPermissions = ownPermissions;
+    this.ownPermissions = own.permissions();
     this.permissions =
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
@@ -107,7 +93,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.credentialGateway = new CredentialGateway(shared);
     this.credentialFollower =
         new CredentialFollower(
-            services.metadata(), services.servers(), shared, ownCredentials, report);
+            services.metadata(), services.servers(), shared, own.credentials(), services.report());
     // Credentials that must not be in a file must not be in the log either.
     this.sharesCredentials = configuration.credentialsPersist();
     this.executor = DaemonThreads.scheduler("cluster-note-list");
@@ -150,7 +136,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     if (adopted) {
       // As in Zeppelin, a file that an administrator adds to the storage is a public note.
       permissionImport.run(listed, paths.keySet(), id -> former().of(id, Permission.PUBLIC));
-    } else if (ownStorage) {
+    } else if (services.storage().isPresent()) {
       unlockFormerNotes();
       // The notes in the tree can be those of other servers.
       commit(listed, paths);
@@ -162,7 +148,9 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   /** Applies a file that an administrator has supplied to the notes of this server. */
   private void unlockFormerNotes() throws IOException {
-    if (formerDirectory.isPresent() && FormerPermissions.lockedNotes(metadata.local()) > 0) {
+    Optional<Path> formerDirectory = services.settings().storage().formerDirectory();
+    if (formerDirectory.isPresent()
+        && FormerPermissions.lockedNotes(services.metadata().local()) > 0) {
       List<String> noteIds =
           new NotebookDirectory(formerDirectory.get())
               .byId().keySet().stream()
@@ -176,15 +164,15 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   @Override
   public void adopt(Map<String, String> paths) throws IOException {
     // No note can be removed during the import.
-    adopt(metadata.local(), paths);
+    adopt(services.metadata().local(), paths);
   }
 
   private void adopt(MetadataView listed, Map<String, String> paths) throws IOException {
-    report.conflicts(
-        FormerPermissions.FILE,
+    List<String> conflicts =
         commit(listed, paths).stream()
             .map(noteId -> "The permissions of note " + noteId)
-            .collect(Collectors.toList()));
+            .collect(Collectors.toList());
+    services.report().conflicts(FormerPermissions.FILE, conflicts);
   }
 
   /** Returns the notes for which the cluster keeps other permissions. */
@@ -192,7 +180,8 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     FormerPermissions file = former();
     // Without logins, everybody can open all notes anyway.
     Permission others = hasLogins ? file.ofOthers(paths) : Permission.PUBLIC;
-    permissionImport.runFirst(listed, paths.keySet(), file, others, hasLogins && !ownStorage);
+    permissionImport.runFirst(
+        listed, paths.keySet(), file, others, hasLogins && services.storage().isEmpty());
     return permissionImport.unlock(paths.keySet(), file);
   }
 
@@ -203,7 +192,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   private synchronized FormerPermissions former() {
     if (former == null) {
-      former = ownPermissions.before(originals);
+      former = ownPermissions.before(services.originals());
     }
     return former;
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
-import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -115,7 +113,7 @@ final class OwnNotes {
                   services.settings().storage().formerDirectory(),
                   Charset.forName(
                       services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING))),
-              new ImportedSchedules(joined.cron()),
+              joined.cron(),
               services.report());
       services.settings().storage().formerDirectory().ifPresent(this::watch);
       boolean runsContinue = joined.interpreters().plain().found();
@@ -150,25 +148,5 @@ final class OwnNotes {
   void close() {
     watcher.shutdownNow();
     timer.shutdownNow();
-  }
-
-  private static final class ImportedSchedules implements NoteImport.Schedules {
-    private final ScheduledNotes cron;
-    private final Runnable readNew;
-
-    private ImportedSchedules(ScheduledNotes cron) {
-      this.cron = cron;
-      this.readNew = cron.importedSchedules();
-    }
-
-    @Override
-    public void readNew() {
-      readNew.run();
-    }
-
-    @Override
-    public void publish(String noteId) throws IOException {
-      cron.importedLater(noteId);
-    }
   }
 }

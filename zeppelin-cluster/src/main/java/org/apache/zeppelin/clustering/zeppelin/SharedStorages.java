@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
@@ -52,36 +51,30 @@ final class SharedStorages implements ClusterStorages {
 
   private final ZeppelinConfiguration configuration;
   private final ZeppelinRelease zeppelin;
-  private final Supplier<ClusterMember> member;
-  private final Supplier<Boolean> hasJoined;
+  private final JoinedMember joined;
   private final int maxInMemory;
 
   private final OwnNotes own;
-  private final Consumer<ConfigStorage> keepConfiguration;
+  private final ConfigurationCopy originals;
 
   private final RepoFiles files;
 
-  /**
-   * @param member waits until this server has joined the cluster
-   */
   SharedStorages(
       ZeppelinConfiguration configuration,
       ZeppelinRelease zeppelin,
-      Supplier<ClusterMember> member,
-      Supplier<Boolean> hasJoined,
+      JoinedMember joined,
       StorageFence fence,
       OwnNotes own,
-      Consumer<ConfigStorage> keepConfiguration) {
+      ConfigurationCopy originals) {
     this.configuration = configuration;
     this.zeppelin = zeppelin;
-    this.member = member;
-    this.hasJoined = hasJoined;
+    this.joined = joined;
     // Zeppelin 0.10 does not have this setting and keeps all notes in memory.
     this.maxInMemory =
         configuration.getInt("ZEPPELIN_NOTE_CACHE_THRESHOLD", "zeppelin.note.cache.threshold", 50);
     this.files = new RepoFiles(fence);
     this.own = own;
-    this.keepConfiguration = keepConfiguration;
+    this.originals = originals;
   }
 
   @Override
@@ -103,7 +96,7 @@ final class SharedStorages implements ClusterStorages {
 
   @Override
   public ConfigStorage configurationOpened(ConfigStorage storage) {
-    keepConfiguration.accept(storage);
+    originals.keepRemote(storage);
     return SharedConfigStorage.of(configuration, storage);
   }
 
@@ -120,11 +113,17 @@ final class SharedStorages implements ClusterStorages {
 
   @Override
   public String place(String noteId, String notePath) throws IOException {
-    return own.enabled() || !hasJoined.get() ? notePath : shared().find(noteId).orElse(notePath);
+    return own.enabled() || joined.present().isEmpty()
+        ? notePath
+        : shared().find(noteId).orElse(notePath);
+  }
+
+  private OpenNotes openNotes() {
+    return joined.await().openNotes();
   }
 
   private SharedFiles shared() {
-    return member.get().tree().files().orElseThrow();
+    return joined.await().tree().files().orElseThrow();
   }
 
   @Override
@@ -139,14 +138,10 @@ final class SharedStorages implements ClusterStorages {
             path -> {
               // A note that is copied from a second storage is not in the tree yet.
               Path file = files.file(storage, note.getId(), path.orElse(note.getPath()));
-              if (path.isEmpty() && member.get().openNotes().owners().keeps(note.getId())) {
+              if (path.isEmpty() && openNotes().owners().keeps(note.getId())) {
                 throw ZeppelinTree.removed(note);
               }
-              member
-                  .get()
-                  .openNotes()
-                  .writer()
-                  .write(note.getId(), folder.get(), file, () -> content(note));
+              openNotes().writer().write(note.getId(), folder.get(), file, () -> content(note));
               return true;
             });
   }
@@ -175,7 +170,7 @@ final class SharedStorages implements ClusterStorages {
 
   /** Before the join, this server owns no notes. */
   private boolean isOwned(String noteId) {
-    return hasJoined.get() && member.get().openNotes().owners().keeps(noteId);
+    return joined.present().isPresent() && openNotes().owners().keeps(noteId);
   }
 
   @Override
@@ -212,7 +207,7 @@ final class SharedStorages implements ClusterStorages {
 
   @Override
   public boolean syncsLater() {
-    return !hasJoined.get();
+    return joined.present().isEmpty();
   }
 
   /** Returns whether all storages refuse notes from a server whose session has ended. */
@@ -237,7 +232,7 @@ final class SharedStorages implements ClusterStorages {
     while (true) {
       try {
         storage.sync(AuthenticationInfo.ANONYMOUS);
-        member.get().tree().reload();
+        joined.await().tree().reload();
         return;
       } catch (IOException | RuntimeException e) {
         LOGGER.warn("Storages of notes not compared retryAfter={}ms", RETRY_MILLIS, e);
@@ -261,7 +256,7 @@ final class SharedStorages implements ClusterStorages {
             Note read = from.get(note.getId(), note.getPath(), subject);
             read.setId(note.getId());
             path.ifPresent(read::setPath);
-            member.get().openNotes().writer().confirm(note.getId());
+            openNotes().writer().confirm(note.getId());
             to.save(read, subject);
             return null;
           });
@@ -276,7 +271,7 @@ final class SharedStorages implements ClusterStorages {
           note,
           path -> { // The note may have been created after the first storage was listed.
             if (path.isEmpty()) {
-              member.get().openNotes().writer().confirm(note.getId());
+              openNotes().writer().confirm(note.getId());
               storage.remove(note.getId(), note.getPath(), subject);
             }
             return null;
@@ -286,9 +281,7 @@ final class SharedStorages implements ClusterStorages {
 
   private void change(String what, NoteInfo note, SharedFiles.Use<Void> use) {
     try {
-      if (member
-          .get()
-          .openNotes()
+      if (openNotes()
           .claimer()
           .whileUnused(List.of(note.getId()), claimed -> shared().use(note.getId(), use))
           .isEmpty()) {

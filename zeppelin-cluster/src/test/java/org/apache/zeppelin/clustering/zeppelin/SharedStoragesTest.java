@@ -41,11 +41,10 @@ public class SharedStoragesTest {
         new SharedStorages(
             ZeppelinConfiguration.create(),
             Releases.of("0.10.0"),
-            () -> null,
-            () -> true,
+            new JoinedMember(),
             new StorageFence(mock(Metadata.class)),
             mock(OwnNotes.class),
-            any -> {});
+            mock(ConfigurationCopy.class));
     root = VFS.getManager().resolveFile(folder.getRoot().toURI());
   }
 

@@ -9,14 +9,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.servers.Peers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,32 +30,21 @@ final class AbandonedRuns implements MetadataListener {
   private static final Logger LOGGER = LoggerFactory.getLogger(AbandonedRuns.class);
   private static final List<Long> LOOK_AFTER_MILLIS = List.of(1_000L, 15_000L);
 
-  private final String self;
   private final NoteOwners owners;
   private final LocalNotes notes;
-  private final Supplier<List<String>> others;
-  private final Predicate<String> released;
+  private final Peers peers;
   private final Executor executor;
   private final ScheduledExecutorService timer;
 
-  /**
-   * @param others ids of the other members
-   * @param released whether a server releases its notes only when nothing runs in them, by the id
-   *     of its session; false once the session has ended, and while the server is drained
-   */
   AbandonedRuns(
-      String self,
       NoteOwners owners,
       LocalNotes notes,
-      Supplier<List<String>> others,
-      Predicate<String> released,
+      Peers peers,
       Executor executor,
       ScheduledExecutorService timer) {
-    this.self = self;
     this.owners = owners;
     this.notes = notes;
-    this.others = others;
-    this.released = released;
+    this.peers = peers;
     this.executor = executor;
     this.timer = timer;
   }
@@ -79,7 +67,8 @@ final class AbandonedRuns implements MetadataListener {
   }
 
   private void look(String noteId, String session) {
-    if (released.test(session) || owners.known(noteId).isPresent() || !isChosen(noteId)) {
+    // A server that is online and not drained releases its notes only when nothing runs in them.
+    if (peers.online(session) || owners.known(noteId).isPresent() || !isChosen(noteId)) {
       return;
     }
     try {
@@ -93,7 +82,8 @@ final class AbandonedRuns implements MetadataListener {
   }
 
   private boolean isChosen(String noteId) {
-    List<String> servers = new ArrayList<>(others.get());
+    String self = owners.self();
+    List<String> servers = new ArrayList<>(peers.others(self));
     servers.add(self);
     return AssignedServer.of(noteId, servers).filter(self::equals).isPresent();
   }

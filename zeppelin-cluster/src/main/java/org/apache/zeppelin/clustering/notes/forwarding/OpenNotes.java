@@ -13,10 +13,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.NoteClaims;
@@ -134,16 +132,9 @@ public final class OpenNotes implements AutoCloseable {
             this::requestEnded);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
+    // One note at a time: a lost server may have owned hundreds of large notes.
     this.abandoned =
-        new AbandonedRuns(
-            servers.id(),
-            owners,
-            notes,
-            () -> peers.others(servers.id()),
-            session -> peers.online(session),
-            // One note at a time: a lost server may have owned hundreds of large notes.
-            new SequentialExecutor(executor),
-            timer);
+        new AbandonedRuns(owners, notes, peers, new SequentialExecutor(executor), timer);
     servers.addListener(reopener);
     servers.addListener(
         new QuorumLossNotice(
@@ -205,14 +196,7 @@ public final class OpenNotes implements AutoCloseable {
   public void start() {
     owners.addListener(reopener::moved);
     owners.start();
-    watch =
-        metadata.watch(
-            new MetadataListener() {
-              @Override
-              public void sessionExpired(long index, Session session, String reason) {
-                remoteBrowsers.sessionEnded(session.getId());
-              }
-            });
+    watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);
     cleanup.start(timer, executor, Math.max(1, settings.idleMillis() / IDLE_CHECKS));
   }

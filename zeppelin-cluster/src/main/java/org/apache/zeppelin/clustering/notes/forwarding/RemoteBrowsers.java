@@ -11,6 +11,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserRef;
@@ -20,7 +22,7 @@ import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 
 /** Represents browsers of other servers that use notes of this server. */
-final class RemoteBrowsers {
+final class RemoteBrowsers implements MetadataListener {
 
   private final String self;
   private final Metadata metadata;
@@ -158,10 +160,11 @@ final class RemoteBrowsers {
   }
 
   /** Closes the remote browsers of a server whose session has ended. */
-  void sessionEnded(String session) {
-    outboxes.remove(session);
+  @Override
+  public void sessionExpired(long index, Session session, String reason) {
+    outboxes.remove(session.getId());
     for (BrowserRef browser : seats.keySet()) {
-      if (browser.getSession().equals(session)) {
+      if (browser.getSession().equals(session.getId())) {
         left(browser);
       }
     }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.web.Escapes;
 
-/** The folders that an operation of a browser changes. Immutable. */
+/** Finds the folders that an operation of a browser changes. */
 final class FolderChange {
 
   private static final String TRASH = "~Trash";
@@ -16,19 +16,15 @@ final class FolderChange {
   /** Zeppelin decodes a path repeatedly. A path that is encoded more often is invalid. */
   private static final int MAX_ENCODINGS = 5;
 
-  private final List<String> folders;
-
-  private FolderChange(List<String> folders) {
-    this.folders = List.copyOf(folders);
-  }
+  private FolderChange() {}
 
   /**
    * @param folder path in the message, if any
    * @param destination new path in the message, if any
-   * @return empty if a path is invalid: the storage would resolve it to another folder than the
-   *     list of notes does
+   * @return the paths of the folders; empty if a path is invalid: the storage would resolve it to
+   *     another folder than the list of notes does
    */
-  static Optional<FolderChange> of(
+  static Optional<List<String>> of(
       String operation, Optional<String> folder, Optional<String> destination) {
     List<String> paths = new ArrayList<>();
     switch (operation) {
@@ -62,7 +58,7 @@ final class FolderChange {
       }
       folders.add(String.join("/", parts));
     }
-    return Optional.of(new FolderChange(folders));
+    return Optional.of(folders);
   }
 
   private static boolean leadsElsewhere(String part) {
@@ -85,10 +81,5 @@ final class FolderChange {
       decoded = Escapes.decode(decoded);
     }
     return decoded;
-  }
-
-  /** The paths of the folders. */
-  List<String> folders() {
-    return folders;
   }
 }

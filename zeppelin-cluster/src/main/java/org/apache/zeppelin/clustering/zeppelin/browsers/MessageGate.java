@@ -80,11 +80,11 @@ public final class MessageGate {
    * @return the ids of the notes in the folders
    * @throws NotPermittedException if a note in the folders belongs to another user
    */
-  List<String> admitFolderChange(FolderChange change, TicketContainer.Entry user)
+  List<String> admitFolderChange(List<String> folders, TicketContainer.Entry user)
       throws IOException {
     NoteTree tree = metadata.latest().notes();
     List<String> touched =
-        change.folders().stream()
+        folders.stream()
             .flatMap(folder -> tree.in(folder).keySet().stream())
             .distinct()
             .collect(Collectors.toList());

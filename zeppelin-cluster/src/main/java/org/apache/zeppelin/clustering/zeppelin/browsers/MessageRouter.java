@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -199,7 +200,7 @@ public final class MessageRouter {
     }
   }
 
-  private static FolderChange folders(Operation operation, String text) throws IOException {
+  private static List<String> folders(Operation operation, String text) throws IOException {
     BrowserMessage message =
         BrowserMessage.parse(text)
             .orElseThrow(

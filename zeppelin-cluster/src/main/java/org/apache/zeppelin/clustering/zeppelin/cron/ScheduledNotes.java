@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * servers fire.
  */
 @TouchesZeppelin("run a scheduled note once in the cluster")
-public final class ScheduledNotes implements AutoCloseable {
+public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledNotes.class);
 
@@ -113,14 +114,14 @@ public final class ScheduledNotes implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Returns a task that has this server schedule the notes that were imported. It does not block.
-   */
-  public Runnable importedSchedules() {
-    return local::scheduleAll;
+  /** Has this server schedule the notes that were imported. Does not block. */
+  @Override
+  public void readNew() {
+    local.scheduleAll();
   }
 
   /** Schedules a note on all servers that was imported after they have read the schedules. */
+  @Override
   public void importedLater(String noteId) throws IOException {
     String cron = jobs.isStarted() ? local.read(noteId) : null;
     if (cron != null) {

@@ -84,7 +84,7 @@ public final class NoteImport implements Runnable {
     void readNew();
 
     /** Schedules a note on all servers. */
-    void publish(String noteId) throws IOException;
+    void importedLater(String noteId) throws IOException;
   }
 
   /** The permissions that Zeppelin's file on this server had at the start. */
@@ -309,7 +309,7 @@ public final class NoteImport implements Runnable {
     Set<String> settled = arrived(notes.stream().map(NoteInfo::getId).collect(Collectors.toSet()));
     if (!settled.isEmpty()) {
       for (String noteId : settled) {
-        schedules.publish(noteId);
+        schedules.importedLater(noteId);
       }
       report.settle(settled);
       LOGGER.info("Notes that were left behind are imported or removed notes={}", settled);

@@ -30,7 +30,6 @@ public class FolderChangeTest {
     NOTES.forEach(metadata::addNote);
     return FolderChange.of(operation, Optional.ofNullable(folder), Optional.ofNullable(destination))
         .orElseThrow()
-        .folders()
         .stream()
         .flatMap(path -> metadata.local().notes().in(path).keySet().stream())
         .collect(Collectors.toSet());

@@ -357,7 +357,7 @@ public class NoteImportTest {
     restart();
     assertEquals(List.of("/one"), paths());
     assertEquals(List.of(), report().lines());
-    verify(schedules).publish("n1");
+    verify(schedules).importedLater("n1");
 
     remove("n1");
     restart();
