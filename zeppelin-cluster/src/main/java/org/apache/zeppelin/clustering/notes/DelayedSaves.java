@@ -146,7 +146,7 @@ public final class DelayedSaves implements AutoCloseable {
    *
    * @return must be run if that save has succeeded
    */
-  synchronized Runnable saveBegins(String noteId) {
+  public synchronized Runnable saveBegins(String noteId) {
     Unsaved note = unsaved.get(noteId);
     long changes = note == null ? 0 : note.changes;
     return note == null ? () -> {} : () -> settled(noteId, note, changes, true);

@@ -17,7 +17,6 @@ public final class PostponedSaves {
   private final DelayedSaves delayed;
   private final Pages pages;
   private final ThreadLocal<Permit> permits = new ThreadLocal<>();
-  private final ThreadLocal<Runnable> saving = new ThreadLocal<>();
 
   /** The pages that show notes. */
   @FunctionalInterface
@@ -65,11 +64,6 @@ public final class PostponedSaves {
     permits.remove();
   }
 
-  /** Call this before each save. */
-  public void saveBegins(String noteId) {
-    saving.set(delayed.saveBegins(noteId));
-  }
-
   /** Returns true if the caller must not write the note, because that is done later. */
   public boolean postpones(String noteId) {
     Permit permit = permits.get();
@@ -80,18 +74,5 @@ public final class PostponedSaves {
     Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId, permit.author);
     end.ifPresent(until -> pages.hold(noteId, until));
     return end.isPresent();
-  }
-
-  /**
-   * Call this after each save.
-   *
-   * @param written true if the note is in the storage
-   */
-  public void saveEnds(boolean written) {
-    Runnable succeeded = saving.get();
-    saving.remove();
-    if (written && succeeded != null) {
-      succeeded.run();
-    }
   }
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
@@ -71,16 +72,13 @@ final class NoteGateway implements ClusterNotes {
     String noteId = note.getId();
     PostponedSaves postponed = member.postponedSaves();
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
-    postponed.saveBegins(noteId);
-    boolean written = false;
-    try {
-      // Zeppelin sends a personalised paragraph also to the other pages of its user.
-      written =
-          actions()
-              .save(note, subject, () -> !note.isPersonalizedMode() && postponed.postpones(noteId));
-      member.saves().saveSucceeded(noteId);
-    } finally {
-      postponed.saveEnds(written);
+    Runnable settle = member.delayedSaves().saveBegins(noteId);
+    // Zeppelin sends a personalised paragraph also to the other pages of its user.
+    BooleanSupplier postpones = () -> !note.isPersonalizedMode() && postponed.postpones(noteId);
+    boolean written = actions().save(note, subject, postpones);
+    member.saves().saveSucceeded(noteId);
+    if (written) {
+      settle.run();
     }
   }
 

@@ -54,17 +54,14 @@ public class PostponedSavesTest {
 
   /** As the hooks on a save do. */
   private boolean save() throws IOException {
-    saves.saveBegins(NOTE);
-    boolean written = false;
-    try {
-      if (!saves.postpones(NOTE)) {
-        duringWrite.run();
-        written = events.add("written");
-      }
-      return written;
-    } finally {
-      saves.saveEnds(written);
+    Runnable settle = delayed.saveBegins(NOTE);
+    if (saves.postpones(NOTE)) {
+      return false;
     }
+    duringWrite.run();
+    events.add("written");
+    settle.run();
+    return true;
   }
 
   private void postpone() throws IOException {
