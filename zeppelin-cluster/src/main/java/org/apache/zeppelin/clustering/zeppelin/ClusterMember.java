@@ -111,10 +111,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.services = services;
     this.zeppelin = zeppelin;
     this.notebook = notebook;
-    this.notices = gateways.notices();
-    this.rest = gateways.rest();
+    this.notices = gateways.notices;
+    this.rest = gateways.rest;
     ClusterSettings settings = services.settings();
-    LoginGateway logins = gateways.logins();
+    LoginGateway logins = gateways.logins;
     this.interpreters =
         new MemberInterpreters(
             services,
@@ -126,9 +126,9 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.tree = new MemberTree(services, zeppelin, gateways, known, this);
     Subscriptions subscriptions =
         new Subscriptions(
-            gateways.rights(),
+            gateways.rights,
             logins::userAndRoles,
-            gateways.access()::permissionsKnown,
+            gateways.access::permissionsKnown,
             this::notebookServer);
     this.browsers =
         new Browsers(
@@ -137,22 +137,22 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             this::notebookServer,
             subscriptions,
             () -> notices.current().map(Notices.Notice::text),
-            gateways.audit().messages());
+            gateways.audit.messages());
     this.noteRuns =
         new ZeppelinRuns(
             services,
             zeppelin,
             notebook,
-            gateways.rights(),
+            gateways.rights,
             logins::roles,
-            gateways.audit()::scheduledRun,
+            gateways.audit::scheduledRun,
             this);
     this.recovery =
         new Recovery(
             interpreters.cluster(),
             notebook,
             zeppelin,
-            gateways.paragraph(),
+            gateways.paragraph,
             interpreters.variables(),
             logins::roles,
             noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
@@ -168,7 +168,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             browsers,
             tree.follower(),
             tree.local(),
-            gateways.kept(),
+            gateways.kept,
             recovery);
     this.openNotes =
         new OpenNotes(
@@ -176,17 +176,17 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             services.servers(),
             peers,
             localNotes,
-            gateways.fence(),
+            gateways.fence,
             browsers,
             call ->
                 call.getPath().equals(FileImport.CALL)
                     ? imports().handle(call)
-                    : backupSaves().handle(call, gateways.rest()::handle),
+                    : backupSaves().handle(call, gateways.rest::handle),
             services.retries()::submit,
             settings.notes(),
             services.release(),
             System::nanoTime);
-    tree.connect(openNotes, gateways.storages().files(), storage);
+    tree.connect(openNotes, gateways.storages.files(), storage);
     this.delayedSaves =
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
@@ -213,7 +213,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
                 interpreters.cluster(),
                 new ProcessLinks(notebook.getInterpreterSettingManager(), services.connector()),
                 zeppelin,
-                gateways.access().credentials(),
+                gateways.access.credentials(),
                 settings.warm().timeoutMillis()),
             new WarmNotes(
                 zeppelin,
@@ -231,44 +231,33 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             logins::accepted,
             browsers,
             openNotes.requests(),
-            new MessageGate(gateways.rights(), services.metadata(), known, zeppelin),
+            new MessageGate(gateways.rights, services.metadata(), known, zeppelin),
             subscriptions,
             saves,
             postponedSaves,
-            gateways.audit().messages(),
+            gateways.audit.messages(),
             socket -> {
               interpreters.live().opened(socket);
               warming.opened(socket);
               idleNotices.opened(socket);
             },
-            names -> lateList(gateways.access().permissions().service(), names));
+            names -> lateList(gateways.access.permissions().service(), names));
     this.access =
         new MemberAccess(
-            services, openNotes.owners(), known, gateways.access(), subscriptions, this::showNotes);
+            services, openNotes.owners(), known, gateways.access, subscriptions, this::showNotes);
     this.cron =
         new ScheduledNotes(
-            services, zeppelin, notebook, known, storage, openNotes, gateways.jobs(), noteRuns);
+            services, zeppelin, notebook, known, storage, openNotes, gateways.jobs, noteRuns);
 
     this.jobs =
         new JobPages(
-            services,
-            zeppelin,
-            known,
-            storage,
-            openNotes.owners(),
-            gateways.rights(),
-            subscriptions);
+            services, zeppelin, known, storage, openNotes.owners(), gateways.rights, subscriptions);
     this.search =
         new SearchPages(
-            services,
-            zeppelin,
-            known,
-            openNotes,
-            gateways.searchIndex()::get,
-            gateways.indexWrites());
+            services, zeppelin, known, openNotes, gateways.searchIndex::get, gateways.indexWrites);
     this.imports =
         gateways
-            .own()
+            .own
             .repo()
             .map(
                 own ->

@@ -88,13 +88,13 @@ public final class ClusterModule implements Cluster {
     if (joined.present().isPresent()) {
       return;
     }
-    gateways.audit().use(known);
+    gateways.audit.use(known);
     ClusterMember member =
         new ClusterMember(services, zeppelin, gateways, notebook, known, storage);
-    if (gateways.storages().fenced()) {
+    if (gateways.storages.fenced()) {
       services.storageFenced();
     } else {
-      gateways.fence().confirmWith(services.servers()::confirm);
+      gateways.fence.confirmWith(services.servers()::confirm);
       LOGGER.info(
           "The storage of notes cannot reject writes from a crashed server. Other servers open its"
               + " notes only after zeppelin.cluster.session.timeout.ms");
@@ -119,9 +119,9 @@ public final class ClusterModule implements Cluster {
   public String message(NotebookServer server, NotebookSocket socket, String text) {
     ClusterMember member = joined.await();
     String own = member.messages().received(server, socket, text).orElse(null);
-    gateways.logins().heard(server, socket);
+    gateways.logins.heard(server, socket);
     if (own == null) {
-      gateways.logins().messageHandled();
+      gateways.logins.messageHandled();
     }
     return own;
   }
@@ -136,12 +136,12 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void answers(Message message) {
-    gateways.audit().messages().answered(String.valueOf(message.op));
+    gateways.audit.messages().answered(String.valueOf(message.op));
   }
 
   @Override
   public void messageHandled(NotebookSocket socket, String text) {
-    gateways.logins().messageHandled();
+    gateways.logins.messageHandled();
     joined.await().messages().handled(socket, text);
   }
 
@@ -152,7 +152,7 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void left(NotebookSocket socket) {
-    gateways.logins().left(socket);
+    gateways.logins.left(socket);
     joined
         .present()
         .ifPresent(member -> member.browsers().ended(member.openNotes().requests(), socket));
@@ -160,17 +160,17 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public Caller caller() {
-    return gateways.rest().caller();
+    return gateways.rest.caller();
   }
 
   @Override
   public ClusterProcesses processes() {
-    return gateways.processes();
+    return gateways.processes;
   }
 
   @Override
   public ClusterRuns runs() {
-    return gateways.runs();
+    return gateways.runs;
   }
 
   @Override
@@ -180,37 +180,37 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public ClusterRest rest() {
-    return gateways.rest();
+    return gateways.rest;
   }
 
   @Override
   public ClusterAudit audit() {
-    return gateways.audit();
+    return gateways.audit;
   }
 
   @Override
   public ClusterLogins logins() {
-    return gateways.logins();
+    return gateways.logins;
   }
 
   @Override
   public ClusterAccess access() {
-    return gateways.access();
+    return gateways.access;
   }
 
   @Override
   public ClusterNotes notes() {
-    return gateways.notes();
+    return gateways.notes;
   }
 
   @Override
   public ClusterStorages storages() {
-    return gateways.storages();
+    return gateways.storages;
   }
 
   @Override
   public void schedulerStarted(Scheduler scheduler) {
-    gateways.jobs().started(scheduler);
+    gateways.jobs.started(scheduler);
   }
 
   @Override
@@ -251,18 +251,18 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void searchMade(SearchService made) {
-    gateways.searchIndex().set(made);
+    gateways.searchIndex.set(made);
   }
 
   @Override
   public void index(SearchService index, String noteId, String noteName, Paragraph paragraph)
       throws IOException {
-    gateways.indexWrites().update(index, noteId, noteName, paragraph);
+    gateways.indexWrites.update(index, noteId, noteName, paragraph);
   }
 
   @Override
   public void searches() {
-    gateways.indexWrites().commit();
+    gateways.indexWrites.commit();
   }
 
   @Override
@@ -284,7 +284,7 @@ public final class ClusterModule implements Cluster {
   @Override
   public void heliumMade(Helium made, String configuration) {
     try {
-      gateways.helium().made(made, configuration);
+      gateways.helium.made(made, configuration);
     } catch (IOException e) {
       LOGGER.warn("Helium packages of the cluster not applied", e);
     }
@@ -293,10 +293,10 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void heliumSaved(String configuration) throws IOException {
-    gateways.helium().saved(configuration);
+    gateways.helium.saved(configuration);
     // Changes before the join are compared with the cluster when this server joins.
     Optional<ClusterMember> member = joined.present();
-    if (!gateways.helium().following() && member.isPresent()) {
+    if (!gateways.helium.following() && member.isPresent()) {
       member.get().interpreters().settings().changeHelium(configuration);
     }
   }

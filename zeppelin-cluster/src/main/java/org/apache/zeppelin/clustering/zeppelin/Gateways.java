@@ -59,32 +59,45 @@ final class Gateways implements AutoCloseable {
 
   private final ClusterServices services;
   private final JoinedMember joined;
-  private final CurrentParagraph paragraph;
-  private final ThreadFlag kept = new ThreadFlag();
-  private final ParagraphRuns runs;
-  private final ZeppelinHelium helium = new ZeppelinHelium();
-  private final EventConnections connections = new EventConnections(System::nanoTime);
-  private final ProcessGateway processes;
-  private final QuartzJobs jobs = new QuartzJobs();
-  private final AtomicReference<SearchService> searchIndex = new AtomicReference<>();
-  private final IndexWrites indexWrites =
+  private final ClientSessions clientSessions;
+
+  final CurrentParagraph paragraph;
+
+  /**
+   * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
+   * marks running paragraphs as ended when it reads the note.
+   */
+  final ThreadFlag kept = new ThreadFlag();
+
+  final ParagraphRuns runs;
+  final ZeppelinHelium helium = new ZeppelinHelium();
+  final EventConnections connections = new EventConnections(System::nanoTime);
+  final ProcessGateway processes;
+  final QuartzJobs jobs = new QuartzJobs();
+
+  /** Zeppelin's search index; null until Zeppelin has created it. */
+  final AtomicReference<SearchService> searchIndex = new AtomicReference<>();
+
+  final IndexWrites indexWrites =
       new IndexWrites(
           CompletableFuture.delayedExecutor(
               INDEX_COMMIT_MILLIS,
               TimeUnit.MILLISECONDS,
               DaemonThreads.cached("cluster-index-commit")));
-  private final OwnNotes own;
+  final OwnNotes own;
 
-  private final NoteGateway notes;
-  private final AccessGateway access;
-  private final NoteRights rights;
-  private final Notices notices;
-  private final StorageFence fence;
-  private final SharedStorages storages;
-  private final ClientSessions clientSessions;
-  private final RestGateway rest;
-  private final LoginGateway logins;
-  private final AuditGateway audit;
+  final NoteGateway notes;
+  final AccessGateway access;
+  final NoteRights rights;
+
+  /** The notice of the administrators to all users. */
+  final Notices notices;
+
+  final StorageFence fence;
+  final SharedStorages storages;
+  final RestGateway rest;
+  final LoginGateway logins;
+  final AuditGateway audit;
 
   Gateways(ClusterServices services, ZeppelinRelease zeppelin, JoinedMember joined) {
     this.services = services;
@@ -165,6 +178,11 @@ final class Gateways implements AutoCloseable {
     this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);
   }
 
+  /** For the objects that are created before {@link #logins}. */
+  private LoginGateway logins() {
+    return logins;
+  }
+
   private Optional<String> path(String noteId) {
     return joined.present().flatMap(member -> member.tree().local().path(noteId));
   }
@@ -218,88 +236,6 @@ final class Gateways implements AutoCloseable {
     services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
     clientSessions.start(
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));
-  }
-
-  CurrentParagraph paragraph() {
-    return paragraph;
-  }
-
-  /**
-   * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
-   * marks running paragraphs as ended when it reads the note.
-   */
-  ThreadFlag kept() {
-    return kept;
-  }
-
-  ParagraphRuns runs() {
-    return runs;
-  }
-
-  ZeppelinHelium helium() {
-    return helium;
-  }
-
-  EventConnections connections() {
-    return connections;
-  }
-
-  ProcessGateway processes() {
-    return processes;
-  }
-
-  QuartzJobs jobs() {
-    return jobs;
-  }
-
-  IndexWrites indexWrites() {
-    return indexWrites;
-  }
-
-  /** Zeppelin's search index; null until Zeppelin has created it. */
-  AtomicReference<SearchService> searchIndex() {
-    return searchIndex;
-  }
-
-  OwnNotes own() {
-    return own;
-  }
-
-  NoteGateway notes() {
-    return notes;
-  }
-
-  AccessGateway access() {
-    return access;
-  }
-
-  NoteRights rights() {
-    return rights;
-  }
-
-  /** The notice of the administrators to all users. */
-  Notices notices() {
-    return notices;
-  }
-
-  StorageFence fence() {
-    return fence;
-  }
-
-  SharedStorages storages() {
-    return storages;
-  }
-
-  AuditGateway audit() {
-    return audit;
-  }
-
-  RestGateway rest() {
-    return rest;
-  }
-
-  LoginGateway logins() {
-    return logins;
   }
 
   @Override

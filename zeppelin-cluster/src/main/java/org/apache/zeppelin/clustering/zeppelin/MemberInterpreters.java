@@ -90,7 +90,7 @@ final class MemberInterpreters implements AutoCloseable {
     this.services = services;
     this.manager = manager;
     ClusterSettings configured = services.settings();
-    ZeppelinPermissions permissions = gateways.access().permissions();
+    ZeppelinPermissions permissions = gateways.access.permissions();
     ProcessIdentity identity = new ProcessIdentity();
     AttachedProcesses inPlace = new AttachedProcesses();
     Launches launches = new Launches();
@@ -98,11 +98,7 @@ final class MemberInterpreters implements AutoCloseable {
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups =
         new ZeppelinGroups(
-            manager,
-            inPlace,
-            versions,
-            gateways.paragraph(),
-            id -> cluster().processes().isWarm(id));
+            manager, inPlace, versions, gateways.paragraph, id -> cluster().processes().isWarm(id));
     this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
@@ -128,8 +124,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.release(),
             System::nanoTime);
     this.settings =
-        new SettingsOfMember(
-            services, manager, groups, cluster.older(), zeppelin, gateways.helium());
+        new SettingsOfMember(services, manager, groups, cluster.older(), zeppelin, gateways.helium);
     this.variables =
         new AngularVariables(cluster.processes(), manager, noteId -> owners.get().owns(noteId));
     this.values =
@@ -150,7 +145,7 @@ final class MemberInterpreters implements AutoCloseable {
             cluster,
             manager.getInterpreterEventServer(),
             new EventGuard(
-                gateways.connections(),
+                gateways.connections,
                 launches,
                 identity,
                 manager,
@@ -160,22 +155,22 @@ final class MemberInterpreters implements AutoCloseable {
                 new ProcessUsers(
                     manager,
                     cluster.processes()::running,
-                    gateways.logins()::roles,
+                    gateways.logins::roles,
                     permissions::mayRun),
                 System::nanoTime),
             values,
             variables,
             live,
             (noteId, certain) -> owners.get().otherOwner(noteId, certain),
-            gateways.audit().log());
+            gateways.audit.log());
     this.provider =
         new InterpreterProcessProvider(
-            cluster, groups, inPlace, gateways.paragraph(), variables, live, zeppelin, links);
+            cluster, groups, inPlace, gateways.paragraph, variables, live, zeppelin, links);
     this.unsent =
         new UnsentRuns(
             cluster,
             groups,
-            gateways.paragraph(),
+            gateways.paragraph,
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
     this.conf = new ConfParagraphs(cluster);
     this.replacement = new Replacement(services.metadata(), cluster, configured.warm().on());

@@ -84,8 +84,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
                     metadata,
                     services.servers(),
                     follower,
-                    gateways.fence(),
-                    gateways.storages().files(),
+                    gateways.fence,
+                    gateways.storages.files(),
                     (listed, paths) -> member.access().adoptAll(listed, paths)))
             : Optional.empty();
   }

@@ -38,7 +38,7 @@ public final class BackupSaves {
     this.metadata = metadata;
     this.peers = peers;
     this.delayed = delayed;
-    this.waitMillis = settings.handlingMillis();
+    this.waitMillis = settings.handlingMillis;
     this.release = release;
   }
 

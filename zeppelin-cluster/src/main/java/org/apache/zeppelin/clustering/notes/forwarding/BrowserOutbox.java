@@ -59,8 +59,8 @@ final class BrowserOutbox {
     this.peers = peers;
     this.present = present;
     this.executor = executor;
-    this.callMillis = settings.callMillis();
-    this.queue = new TextQueue(settings.maxWaiting(), MAX_BATCH_CHARS, MAX_LARGE);
+    this.callMillis = settings.callMillis;
+    this.queue = new TextQueue(settings.maxWaiting, MAX_BATCH_CHARS, MAX_LARGE);
     this.errors = errors;
   }
 

@@ -4,13 +4,13 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 /** Limits for calls between servers about notes. Immutable. */
 public final class NoteSettings {
 
-  private final long forwardMillis;
-  private final long handlingMillis;
-  private final long callMillis;
-  private final int maxWaiting;
+  final long forwardMillis;
+  final long handlingMillis;
+  final long callMillis;
+  final int maxWaiting;
   private final int maxWaitingCalls;
-  private final long idleMillis;
-  private final long idleMaxBytes;
+  final long idleMillis;
+  final long idleMaxBytes;
 
   /**
    * @param forwardMillis how long a user's message is retried before the user gets an error
@@ -42,32 +42,8 @@ public final class NoteSettings {
     this.idleMaxBytes = idleMaxBytes;
   }
 
-  long forwardMillis() {
-    return forwardMillis;
-  }
-
-  long handlingMillis() {
-    return handlingMillis;
-  }
-
-  long callMillis() {
-    return callMillis;
-  }
-
-  int maxWaiting() {
-    return maxWaiting;
-  }
-
   /** Creates the limit for one kind of call. */
   BoundedWait newWait() {
     return new BoundedWait(maxWaitingCalls, handlingMillis);
-  }
-
-  long idleMillis() {
-    return idleMillis;
-  }
-
-  long idleMaxBytes() {
-    return idleMaxBytes;
   }
 }

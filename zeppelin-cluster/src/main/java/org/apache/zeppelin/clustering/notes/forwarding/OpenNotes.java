@@ -99,7 +99,7 @@ public final class OpenNotes implements AutoCloseable {
     this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
     NoteClaims claims = new NoteClaims(servers::session);
     this.writer =
-        new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis(), nanoTicker);
+        new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis, nanoTicker);
     this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
     this.claimer =
         new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
@@ -110,14 +110,13 @@ public final class OpenNotes implements AutoCloseable {
             notes,
             claims,
             claimer,
-            new NoteTakers(metadata, servers.id(), peers, settings.callMillis()),
+            new NoteTakers(metadata, servers.id(), peers, settings.callMillis),
             () -> leaving || servers.drain().isPresent());
     this.uses = new NoteUses(nanoTicker);
     this.unowned = new UnownedNotes(metadata, notes, claims);
-    this.moves =
-        new NoteMoves(owners, releaser, uses, notes, settings.handlingMillis(), nanoTicker);
+    this.moves = new NoteMoves(owners, releaser, uses, notes, settings.handlingMillis, nanoTicker);
     VisitEndNotifier visitEnds =
-        new VisitEndNotifier(servers, peers, executor, settings.callMillis());
+        new VisitEndNotifier(servers, peers, executor, settings.callMillis);
     Views views = new Views(visitEnds::ended);
     OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
     this.requests =
@@ -168,7 +167,7 @@ public final class OpenNotes implements AutoCloseable {
             moves,
             remoteBrowsers,
             restCalls,
-            new IdleNotes(settings.idleMillis(), settings.idleMaxBytes()),
+            new IdleNotes(settings.idleMillis, settings.idleMaxBytes),
             nanoTicker);
   }
 
@@ -198,7 +197,7 @@ public final class OpenNotes implements AutoCloseable {
     owners.start();
     watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);
-    cleanup.start(timer, executor, Math.max(1, settings.idleMillis() / IDLE_CHECKS));
+    cleanup.start(timer, executor, Math.max(1, settings.idleMillis / IDLE_CHECKS));
   }
 
   /**
@@ -252,7 +251,7 @@ public final class OpenNotes implements AutoCloseable {
    */
   public void leave() {
     leaving = true;
-    moves.leave(settings.handlingMillis(), LEAVE_MILLIS);
+    moves.leave(settings.handlingMillis, LEAVE_MILLIS);
   }
 
   /**
@@ -262,7 +261,7 @@ public final class OpenNotes implements AutoCloseable {
    * @throws IOException if the action failed or did not run, with a message for the user
    */
   public void whileAlone(String noteId, OwnerAction action) throws IOException {
-    boolean alone = uses.closeForOthers(noteId, settings.handlingMillis());
+    boolean alone = uses.closeForOthers(noteId, settings.handlingMillis);
     try {
       owners.requireOwned(noteId, "nothing was changed. Try again");
       if (!alone || !notes.idle(noteId)) {

@@ -61,20 +61,12 @@ final class OwnerCalls {
 
   /** The answer, and the server that sent it. */
   static final class Answer<R> {
-    private final String server;
-    private final R value;
+    final String server;
+    final R value;
 
     Answer(String server, R value) {
       this.server = server;
       this.value = value;
-    }
-
-    String server() {
-      return server;
-    }
-
-    R value() {
-      return value;
     }
   }
 
@@ -110,7 +102,7 @@ final class OwnerCalls {
 
   private <R> Optional<Answer<R>> callUntil(
       long begin, String noteId, boolean repeatable, Call<R> call) throws IOException {
-    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.forwardMillis());
+    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.forwardMillis);
     boolean certain = false;
     while (true) {
       if (!uses.enterAsThread(noteId)) {
@@ -129,7 +121,7 @@ final class OwnerCalls {
                 server,
                 peers.call(
                     server,
-                    Math.max(minMillis(), Math.min(left, settings.callMillis())),
+                    Math.max(minMillis(), Math.min(left, settings.callMillis)),
                     client -> call.call(server, client))));
       } catch (RefusedException e) {
         throw new IOException(e.getMessage(), e);
@@ -158,7 +150,7 @@ final class OwnerCalls {
    * lost that is being handled.
    */
   private long minMillis() {
-    return settings.handlingMillis() + MARGIN_MILLIS;
+    return settings.handlingMillis + MARGIN_MILLIS;
   }
 
   /** Finds the owner, and ends the use of the note unless this server owns it. */

@@ -51,8 +51,8 @@ final class RestForwarder {
     if (first.isEmpty()) {
       return Optional.empty();
     }
-    String owner = first.get().server();
-    RestAnswer answer = first.get().value();
+    String owner = first.get().server;
+    RestAnswer answer = first.get().value;
     long pauseMillis = FIRST_PAUSE_MILLIS;
     while (answer.isSetPending()) {
       if (LongAnswer.isOffer(answer)) {
@@ -69,7 +69,7 @@ final class RestForwarder {
   private RestAnswer ask(String owner, String id) throws IOException {
     for (int failures = 1; ; failures++) {
       try {
-        return peers.callIdempotent(owner, settings.callMillis(), client -> client.restAnswer(id));
+        return peers.callIdempotent(owner, settings.callMillis, client -> client.restAnswer(id));
       } catch (RpcUnreachableException e) {
         if (!peers.isListed(owner) || failures == MAX_FAILURES) {
           throw lost(owner, e);

@@ -98,7 +98,7 @@ public final class UserRequests {
     }
     views
         .numbered(visit.get().getNumber())
-        .ifPresent(present -> answered(present, noteId, call, answer.get().value()));
+        .ifPresent(present -> answered(present, noteId, call, answer.get().value));
     return true;
   }
 
