@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -89,17 +90,15 @@ final class OwnNotes {
   void joined() {
     if (repo != null) {
       ClusterMember joined = member.get();
-      DaemonThreads.repeat(
-          timer,
+      OwnStorage storage = services.storage().get();
+      Runnable saveAgain =
           () ->
-              services
-                  .storage()
-                  .get()
+              storage
                   .unsaved()
-                  .saveAgain(joined.openNotes().owners()::keeps, joined.localNotes()::save),
-          RETRY_MILLIS,
-          RETRY_MILLIS,
-          TimeUnit.MILLISECONDS);
+                  .saveAgain(joined.openNotes().owners()::keeps, joined.localNotes()::save);
+      DaemonThreads.repeat(timer, saveAgain, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      Optional<Path> directory = services.settings().storage().formerDirectory();
+      String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       NoteImport imports =
           new NoteImport(
               services.metadata(),
@@ -107,15 +106,10 @@ final class OwnNotes {
               repo,
               joined.openNotes().claimer(),
               joined.access(),
-              new FormerNotes(
-                  repo,
-                  history,
-                  services.settings().storage().formerDirectory(),
-                  Charset.forName(
-                      services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING))),
+              new FormerNotes(repo, history, directory, Charset.forName(encoding)),
               joined.cron(),
               services.report());
-      services.settings().storage().formerDirectory().ifPresent(this::watch);
+      directory.ifPresent(this::watch);
       boolean runsContinue = joined.interpreters().plain().found();
       DaemonThreads.start("cluster-import", runsContinue ? () -> kept.run(imports::run) : imports);
     }

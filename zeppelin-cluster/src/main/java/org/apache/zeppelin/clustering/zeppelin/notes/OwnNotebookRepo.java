@@ -143,20 +143,18 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         Optional.ofNullable(subject)
             .filter(user -> !AuthenticationInfo.isAnonymous(user))
             .map(AuthenticationInfo::getUser);
-    writer
-        .get()
-        .write(
-            noteId,
-            (session, claim) -> {
-              try {
-                storage
-                    .checkpoint(noteId, claim, checkpointMsg, author)
-                    .ifPresent(revision -> added.add(revision(revision)));
-              } catch (IOException e) {
-                throw new IOException(
-                    "No revision of note " + notePath + " was made: " + e.getMessage(), e);
-              }
-            });
+    write(
+        noteId,
+        (session, claim) -> {
+          try {
+            storage
+                .checkpoint(noteId, claim, checkpointMsg, author)
+                .ifPresent(revision -> added.add(revision(revision)));
+          } catch (IOException e) {
+            throw new IOException(
+                "No revision of note " + notePath + " was made: " + e.getMessage(), e);
+          }
+        });
     return added.isEmpty() ? Revision.EMPTY : added.get(0);
   }
 
@@ -178,9 +176,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Adds a revision from the former storage to a note that is not in the tree yet. */
   void importRevision(String noteId, StoredRevision name, byte[] text) throws IOException {
-    writer
-        .get()
-        .write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
+    write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
   }
 
   private static Revision revision(StoredRevision revision) {
@@ -209,33 +205,28 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     if (note.isRemoved()) {
       throw ZeppelinTree.removed(note);
     }
-    writer
-        .get()
-        .write(
-            note.getId(),
-            (session, claim) -> {
-              try {
-                storage.save(note.getId(), claim, note, () -> text(note));
-              } catch (IOException e) {
-                throw new IOException(
-                    "Note "
-                        + note.getPath()
-                        + " was not saved: "
-                        + e.getMessage()
-                        + ". This server keeps your edits and tries again to save them",
-                    e);
-              }
-            });
+    write(
+        note.getId(),
+        (session, claim) -> {
+          try {
+            storage.save(note.getId(), claim, note, () -> text(note));
+          } catch (IOException e) {
+            throw new IOException(
+                "Note "
+                    + note.getPath()
+                    + " was not saved: "
+                    + e.getMessage()
+                    + ". This server keeps your edits and tries again to save them",
+                e);
+          }
+        });
   }
 
   /** Saves a note of the former storage, and adds it to the tree. */
   void importNote(Note note) throws IOException {
-    writer
-        .get()
-        .write(
-            note.getId(),
-            (session, claim) ->
-                storage.importNote(note.getId(), claim, note.getPath(), text(note)));
+    write(
+        note.getId(),
+        (session, claim) -> storage.importNote(note.getId(), claim, note.getPath(), text(note)));
   }
 
   /** As {@link #importNote}, for small notes without revisions that were claimed together. */
@@ -246,9 +237,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       paths.put(note.getId(), note.getPath());
       texts.put(note.getId(), text(note));
     }
-    writer
-        .get()
-        .write(notes.get(0).getId(), (session, claim) -> storage.importNotes(claim, paths, texts));
+    write(notes.get(0).getId(), (session, claim) -> storage.importNotes(claim, paths, texts));
+  }
+
+  private void write(String noteId, NoteWriter.Write write) throws IOException {
+    writer.get().write(noteId, write);
   }
 
   private static byte[] text(Note note) throws IOException {
