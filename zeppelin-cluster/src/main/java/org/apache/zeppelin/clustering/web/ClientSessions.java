@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.slf4j.Logger;
@@ -109,12 +108,7 @@ public final class ClientSessions implements AutoCloseable {
 
   /** Returns the note of a session. Its permissions are those of the session. */
   public Optional<String> noteOf(String id) {
-    return entries.get(id).filter(this::hasNote).map(entry -> value(entry).getNoteId());
-  }
-
-  /** Without its note, a session cannot be used, and anybody may stop it before the leader does. */
-  private boolean hasNote(Entry session) {
-    return entries.view().get(Keys.permission(value(session).getNoteId())).isPresent();
+    return entries.get(id).filter(entries::hasNote).map(entry -> value(entry).getNoteId());
   }
 
   /** Answers a call in the format of Zeppelin's {@code SessionRestApi}. */
@@ -223,7 +217,8 @@ public final class ClientSessions implements AutoCloseable {
 
   private Answer stop(String id, Asker asker) throws IOException {
     Optional<Entry> session = entries.get(id);
-    boolean owned = session.filter(this::hasNote).isPresent();
+    // Without its note, a session cannot be used, and anybody may stop it before the leader does.
+    boolean owned = session.filter(entries::hasNote).isPresent();
     if (session.isEmpty() || (owned && readable(List.of(session.get()), asker).isEmpty())) {
       return answer(500, "INTERNAL_SERVER_ERROR", unknown(id), null);
     }

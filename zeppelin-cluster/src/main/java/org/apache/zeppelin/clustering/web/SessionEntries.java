@@ -76,15 +76,18 @@ public final class SessionEntries {
   }
 
   /**
-   * Deletes a session whose note was removed. The server that removes a note also deletes its
-   * permissions, but not if it leaves the cluster immediately after the removal.
+   * Returns false if the note of the session was removed. With a shared storage, its permissions
+   * stay for a while.
    */
+  boolean hasNote(Entry session) {
+    MetadataView view = view();
+    String noteId = value(session).getNoteId();
+    return view.version(Keys.permission(noteId)) > 0
+        && (view.version(Keys.STORAGE_LISTED) == 0 || view.notes().path(noteId).isPresent());
+  }
+
   void remove(Entry session) {
-    Blocking.await(
-        metadata.commit(
-            List.of(
-                EntryCommands.remove(Keys.permission(value(session).getNoteId())),
-                EntryCommands.remove(session.getKey()))));
+    Blocking.await(metadata.commit(List.of(EntryCommands.remove(session.getKey()))));
   }
 
   private boolean write(String id, long version, ClientSessionEntry value) {

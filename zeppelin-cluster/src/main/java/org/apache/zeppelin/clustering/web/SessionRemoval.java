@@ -69,7 +69,7 @@ final class SessionRemoval implements AutoCloseable {
     try {
       MetadataView now = entries.view();
       Optional<Entry> permission = now.get(Keys.permission(value(session).getNoteId()));
-      if (permission.isEmpty() || entries.json(session, now).stopped()) {
+      if (!entries.hasNote(session) || entries.json(session, now).stopped()) {
         List<String> owners =
             permission.map(p -> p.getValue().getPermission().getOwners()).orElse(List.of());
         remove(session, owners.isEmpty() ? NOBODY : owners.get(0));

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
 import static org.mockito.ArgumentMatchers.anySet;
@@ -26,8 +27,11 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -73,15 +77,22 @@ public class ClientSessionsTest {
     return sessions.answer(call, asker).status();
   }
 
-  /** A server that is lost after it has removed the note leaves the permissions. */
+  /** A shared storage can still have a file of the note, which would become public. */
   @Test
-  public void thePermissionsEndWithTheSessionIfTheNoteIsAlreadyRemoved() {
+  public void theEndOfASessionLeavesThePermissionsToTheTree() {
     assertEquals(200, delete(404));
-    verify(metadata)
-        .commit(
-            List.of(
-                EntryCommands.remove(Keys.permission(NOTE)),
-                EntryCommands.remove(Keys.clientSession(ID))));
+    verify(metadata).commit(List.of(EntryCommands.remove(Keys.clientSession(ID))));
+  }
+
+  @Test
+  public void aNoteThatHasLeftTheTreeIsRemovedAlthoughItHasPermissions() {
+    applied.addNote(NOTE, "/session");
+    applied.apply(
+        EntryCommands.set(Keys.STORAGE_LISTED, 0, EntryValue.lock(new LockEntry("", ""))));
+    assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
+    applied.apply(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
+    assertTrue(applied.local().get(Keys.permission(NOTE)).isPresent());
+    assertEquals(Optional.empty(), sessions.noteOf(ID));
   }
 
   @Test
