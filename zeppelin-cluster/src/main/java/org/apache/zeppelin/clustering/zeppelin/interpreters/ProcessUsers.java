@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.interpreter.InterpreterOption;
@@ -25,21 +26,25 @@ public final class ProcessUsers {
   private final Function<String, Optional<ProcessEntry>> processes;
   private final Function<String, Set<String>> roles;
   private final BiPredicate<String, String> mayRun;
+  private final Predicate<String> exists;
 
   /**
    * @param processes returns the process of an interpreter group
    * @param roles returns the current roles of a user
    * @param mayRun tests whether a user may run a note; arguments are user name and note id
+   * @param exists tests whether a note has permissions; Zeppelin lets everybody run a missing one
    */
   public ProcessUsers(
       InterpreterSettingManager settings,
       Function<String, Optional<ProcessEntry>> processes,
       Function<String, Set<String>> roles,
-      BiPredicate<String, String> mayRun) {
+      BiPredicate<String, String> mayRun,
+      Predicate<String> exists) {
     this.settings = settings;
     this.processes = processes;
     this.roles = roles;
     this.mayRun = mayRun;
+    this.exists = exists;
   }
 
   /** The user for whom the group's process was started; empty when there is none. */
@@ -67,7 +72,7 @@ public final class ProcessUsers {
     boolean ofUser = option.perUserIsolated();
     boolean ofNote = option.perNoteIsolated() || isOfOneRun(process);
     return (!ofUser || user.equals(process.getUserName()))
-        && (!ofNote || mayRun.test(user, noteOf(process)));
+        && (!ofNote || (mayRun.test(user, noteOf(process)) && exists.test(noteOf(process))));
   }
 
   private boolean isAuthorized(String user, InterpreterSetting setting) {
