@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.segments.StoredText;
 import org.eclipse.jgit.api.AddCommand;
 import org.eclipse.jgit.api.CommitCommand;
 import org.eclipse.jgit.api.Git;
@@ -56,7 +57,8 @@ public final class GitRevision {
       if (found == null) {
         throw new IOException("Revision " + revision + " has no " + file);
       }
-      return repository.open(found.getObjectId(0)).getBytes();
+      // Without a limit, JGit refuses texts of more than 50 MiB.
+      return repository.open(found.getObjectId(0)).getBytes(StoredText.MAX_BYTES);
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.storage.file.WindowCacheConfig;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -55,6 +56,20 @@ public class GitRevisionTest {
       Optional<RevCommit> late = GitRevision.commit(git, "lost.zpln", "message");
       assertTrue(late.isPresent());
       GitRevision.read(git, "lost.zpln", late.get().getName());
+    }
+  }
+
+  /** JGit streams objects above a threshold, by default 50 MiB. */
+  @Test
+  public void aRevisionOfALargeNoteIsRead() throws Exception {
+    WindowCacheConfig small = new WindowCacheConfig();
+    small.setStreamFileThreshold(1_000);
+    small.install();
+    try (Git git = Git.init().setDirectory(folder.getRoot()).call()) {
+      String revision = commit(git, "x".repeat(100_000), WHOLE_SECOND).orElseThrow().getName();
+      assertEquals(100_000, GitRevision.read(git, FILE, revision).length);
+    } finally {
+      new WindowCacheConfig().install();
     }
   }
 
