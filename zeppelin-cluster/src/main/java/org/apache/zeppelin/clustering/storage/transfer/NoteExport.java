@@ -39,6 +39,9 @@ public final class NoteExport implements AutoCloseable {
   private static final long LAST_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long PERIOD_MILLIS = 5_000;
 
+  /** More new notes in one period come from an import, which the copy would slow down. */
+  static final int MANY_NOTES = 200;
+
   /** A single run also fails if a note is saved while it is read. */
   private static final int LASTING_RUNS = 3;
 
@@ -54,6 +57,9 @@ public final class NoteExport implements AutoCloseable {
 
   /** True if this server has applied everything that was committed before its start. */
   private boolean caughtUp;
+
+  /** The number of notes at the last run. */
+  private int notes = Integer.MAX_VALUE;
 
   /** The view of the last run; null before the first. */
   private MetadataView seen;
@@ -123,7 +129,11 @@ public final class NoteExport implements AutoCloseable {
         return;
       }
     }
-    run(false, Long.MAX_VALUE);
+    int before = notes;
+    notes = metadata.local().notes().size();
+    if (notes - before <= MANY_NOTES) {
+      run(false, Long.MAX_VALUE);
+    }
   }
 
   /** What has failed in the last runs, as a clause; empty if nothing has. Any thread may call. */

@@ -100,6 +100,20 @@ public class NoteExportTest {
   }
 
   @Test
+  public void noFileIsWrittenWhileManyNotesArrive() throws IOException {
+    notes.save("first", "/first", "text");
+    pass(5);
+    for (int i = 0; i <= NoteExport.MANY_NOTES; i++) {
+      notes.save("n" + i, "/note" + i, "text");
+    }
+    nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    copies.run();
+    assertEquals(Map.of(), plain());
+    copies.run();
+    assertEquals(Map.of("/first", "text"), plain());
+  }
+
+  @Test
   public void onlyChangedNotesAreWrittenAfterARestart() throws IOException {
     notes.save("n1", "/one", "one");
     notes.save("n2", "/two", "two");
