@@ -38,7 +38,7 @@ public final class Weaving {
             ClassFileLocator.ForClassLoader.of(Weaving.class.getClassLoader()), zeppelin);
     // Soft references, because all classes are changed within a few seconds after the start.
     pool =
-        new TypePool.Default(
+        new TypePool.Default.WithLazyResolution(
             new TypePool.CacheProvider.Simple.UsingSoftReference(),
             files,
             TypePool.Default.ReaderMode.FAST);
@@ -62,7 +62,7 @@ public final class Weaving {
     // changed this one.
     ClassFileLocator present =
         new ClassFileLocator.Compound(ClassFileLocator.Simple.of(name, file), files);
-    TypeDescription type = TypePool.Default.of(present).describe(name).resolve();
+    TypeDescription type = TypePool.Default.WithLazyResolution.of(present).describe(name).resolve();
     return hooksOf(type).isEmpty()
         ? Optional.empty()
         : Optional.of(apply(METHODS_ONLY.decorate(type, present), type).make().getBytes());

@@ -18,6 +18,7 @@ import net.bytebuddy.jar.asm.Type;
 final class References {
 
   private static final int API = Opcodes.ASM9;
+  private static final String ZEPPELIN = "org/apache/zeppelin/";
   private static final String PURPOSE = "/hooks/TouchesZeppelin;";
   private static final String FIELD_VALUE = "/asm/Advice$FieldValue;";
 
@@ -34,7 +35,7 @@ final class References {
     return references;
   }
 
-  /** All references, including those to the JDK and to the module's own classes. */
+  /** The references to Zeppelin's classes and to the module's own. */
   Set<ZeppelinMember> members() {
     return members;
   }
@@ -67,34 +68,33 @@ final class References {
   }
 
   private void type(String internalName) {
-    Type type = Type.getObjectType(internalName);
-    while (type.getSort() == Type.ARRAY) {
-      type = type.getElementType();
-    }
-    if (type.getSort() == Type.OBJECT) {
-      members.add(ZeppelinMember.type(type.getClassName()));
+    if (internalName.startsWith(ZEPPELIN)) {
+      members.add(ZeppelinMember.type(internalName.replace('/', '.')));
+    } else if (internalName.startsWith("[")) {
+      types(internalName);
     }
   }
 
   private void types(String descriptor) {
-    if (descriptor.startsWith("(")) {
-      for (Type argument : Type.getArgumentTypes(descriptor)) {
-        types(argument.getDescriptor());
-      }
-      types(Type.getReturnType(descriptor).getDescriptor());
-    } else if (descriptor.startsWith("L") || descriptor.startsWith("[")) {
-      type(
-          descriptor.startsWith("L")
-              ? descriptor.substring(1, descriptor.length() - 1)
-              : descriptor);
+    for (int at = descriptor.indexOf(ZEPPELIN);
+        at >= 0;
+        at = descriptor.indexOf(ZEPPELIN, at + 1)) {
+      type(descriptor.substring(at, descriptor.indexOf(';', at)));
     }
   }
 
-  private void method(String owner, String name, String descriptor) {
-    if (!owner.startsWith("[")) {
-      members.add(ZeppelinMember.method(owner.replace('/', '.'), name, descriptor));
-      types(descriptor);
+  private void field(String owner, String name, String descriptor) {
+    if (owner.startsWith(ZEPPELIN)) {
+      members.add(ZeppelinMember.field(owner.replace('/', '.'), name, descriptor));
     }
+    types(descriptor);
+  }
+
+  private void method(String owner, String name, String descriptor) {
+    if (owner.startsWith(ZEPPELIN)) {
+      members.add(ZeppelinMember.method(owner.replace('/', '.'), name, descriptor));
+    }
+    types(descriptor);
   }
 
   private final class Classes extends ClassVisitor {
@@ -177,8 +177,7 @@ final class References {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-      members.add(ZeppelinMember.field(owner.replace('/', '.'), name, descriptor));
-      types(descriptor);
+      field(owner, name, descriptor);
     }
 
     @Override
@@ -205,9 +204,7 @@ final class References {
       if (value instanceof Handle) {
         Handle handle = (Handle) value;
         if (handle.getTag() <= Opcodes.H_PUTSTATIC) {
-          members.add(
-              ZeppelinMember.field(
-                  handle.getOwner().replace('/', '.'), handle.getName(), handle.getDesc()));
+          field(handle.getOwner(), handle.getName(), handle.getDesc());
         } else {
           method(handle.getOwner(), handle.getName(), handle.getDesc());
         }

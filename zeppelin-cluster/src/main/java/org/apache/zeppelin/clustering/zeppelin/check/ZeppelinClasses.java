@@ -23,7 +23,7 @@ final class ZeppelinClasses {
 
   ZeppelinClasses(ClassFileLocator files) {
     this.files = files;
-    this.pool = TypePool.Default.of(files);
+    this.pool = TypePool.Default.WithLazyResolution.of(files);
   }
 
   ClassFileLocator files() {
