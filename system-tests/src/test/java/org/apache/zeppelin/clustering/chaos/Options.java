@@ -117,9 +117,13 @@ final class Options {
     return notes < MANY_NOTES ? "-Xmx384m" : "-Xmx1g";
   }
 
-  /** JVM options of the servers. In a short trial, the better compiler costs more than it saves. */
+  /**
+   * JVM options of the servers. In a short trial, the better compiler costs more than it saves.
+   * With many notes, the pauses of the simple collector would be longer than an election timeout.
+   */
   String jvm() {
-    return "-XX:+UseSerialGC" + (seconds < SHORT_SECONDS ? " -XX:TieredStopAtLevel=1" : "");
+    return (notes < MANY_NOTES ? "-XX:+UseSerialGC" : "-XX:+UseG1GC")
+        + (seconds < SHORT_SECONDS ? " -XX:TieredStopAtLevel=1" : "");
   }
 
   private static String value(String option, Deque<String> rest) {

@@ -208,16 +208,22 @@ final class TestServers {
   }
 
   private Map<String, String> environment() {
-    String jvm = options.jvm() + " " + String.join(" ", network.jvmOptions());
+    String jvm = " " + String.join(" ", network.jvmOptions());
     return Map.of(
         "ZEPPELIN_MEM",
         options.heap(),
         "ZEPPELIN_JAVA_OPTS",
-        jvm + " -javaagent:" + AgentJar.in(dir) + "=" + AGENT_PORT + ",changes,suspended",
+        options.jvm()
+            + jvm
+            + " -javaagent:"
+            + AgentJar.in(dir)
+            + "="
+            + AGENT_PORT
+            + ",changes,suspended",
         "ZEPPELIN_INTP_MEM",
         "-Xmx256m",
         "ZEPPELIN_INTP_JAVA_OPTS",
-        jvm);
+        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1" + jvm);
   }
 
   /**
