@@ -9,7 +9,6 @@ import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementRequest;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
-import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -64,23 +63,17 @@ final class Candidates {
     int ofUser =
         now.processes(server.id(), user)
             - (here.filter(claim -> claim.getUserName().equals(user)).isPresent() ? 1 : 0);
-    int young = Math.max(0, managed - server.processes());
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
     // A real start does not wait for a warm-up, which has begun below the threshold.
     long cpu =
         WarmUps.occupies(now, server.host())
             ? Math.min(load.getCpuUsed(), load.getCpuCapacity() / 2)
             : load.getCpuUsed();
-    return Candidate.named(server.id())
-        // A server that has not reported its load yet may be full.
-        .state(server.load().isPresent() ? server.state() : ServerState.OFFLINE)
-        .cpu(load.getCpuCapacity(), cpu)
-        .memory(load.getMemoryCapacity(), load.getMemoryUsed())
-        .processes(managed, young, ofUser)
-        .labels(Set.copyOf(server.labels()))
-        .weight(server.weight())
-        .maxProcesses(server.maxProcesses())
-        .notReady(notReady(load, request.settingId()))
-        .build();
+    return new Candidate(
+        server,
+        new Load(load.getCpuCapacity(), cpu, load.getMemoryCapacity(), load.getMemoryUsed()),
+        managed,
+        ofUser,
+        notReady(load, request.settingId()));
   }
 }

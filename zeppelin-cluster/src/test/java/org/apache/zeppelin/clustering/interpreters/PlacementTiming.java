@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
-import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
+import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /** Measures how long a placement decision takes, including the collection of its input. */
@@ -15,7 +15,7 @@ public final class PlacementTiming {
   /** Returns the duration of each decision in nanoseconds. */
   public static long[] nanos(Servers servers, int count) {
     Candidates candidates = new Candidates(servers);
-    Placement placement = new Placement(PlacementSettings.builder().build());
+    Placement placement = new Placement(new TestPlacement().build());
     GroupRequest request =
         new GroupRequest("new", "setting", "setting", "user", "note", Map.of(), Set.of());
     long[] nanos = new long[count];

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
-import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
+import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
@@ -101,7 +101,7 @@ public final class TestNode {
             call -> events.apply(call.getMessage()),
             (key, commands) -> laterCommits ? metadata.commit(commands) : new CompletableFuture<>(),
             new Placement(
-                PlacementSettings.builder().policy("local-first").thresholds(1, 1).build()),
+                new TestPlacement().with("policy", "local-first").thresholds(1, 1).build()),
             new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
             RELEASE,
             System::nanoTime);

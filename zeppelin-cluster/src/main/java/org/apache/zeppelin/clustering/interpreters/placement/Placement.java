@@ -39,7 +39,7 @@ public final class Placement {
    */
   public PlacementDecision decide(PlacementRequest request, List<Candidate> servers) {
     int ofUser = servers.stream().mapToInt(Candidate::userProcesses).sum();
-    int most = settings.maxProcessesPerUser();
+    int most = settings.maxProcessesPerUser;
     if (most > 0 && ofUser >= most) {
       return PlacementDecision.refused(
               "User "

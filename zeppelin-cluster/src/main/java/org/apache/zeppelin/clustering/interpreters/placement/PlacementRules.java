@@ -29,7 +29,7 @@ final class PlacementRules {
     if (!server.notReady().isEmpty()) {
       return obstacle(Obstacle.Kind.NOT_READY, server, server.notReady());
     }
-    int ofUser = settings.maxProcessesPerUserPerServer();
+    int ofUser = settings.maxProcessesPerUserPerServer;
     if (ofUser > 0 && server.userProcesses() >= ofUser) {
       String what = "runs " + server.userProcesses() + " of " + ofUser + " processes of user ";
       return obstacle(Obstacle.Kind.USER_LIMIT, server, what + request.user());
@@ -43,19 +43,19 @@ final class PlacementRules {
       String what = "runs " + server.processes() + " of " + most + " processes (" + setting + ")";
       return obstacle(Obstacle.Kind.SERVER_LIMIT, server, what);
     }
-    double cpu = server.cpuWithPending(settings.pendingCpuThousandths());
+    double cpu = server.cpuWithPending(settings.pendingCpuThousandths);
     if (isOver(cpu, settings.cpuThreshold())) {
       return overThreshold(server, Obstacle.Kind.CPU, cpu, settings.cpuThreshold());
     }
-    double memory = server.memoryWithPending(settings.pendingMemoryBytes());
-    if (isOver(memory, settings.memoryThreshold())) {
-      return overThreshold(server, Obstacle.Kind.MEMORY, memory, settings.memoryThreshold());
+    double memory = server.memoryWithPending(settings.pendingMemoryBytes);
+    if (isOver(memory, settings.memoryThreshold)) {
+      return overThreshold(server, Obstacle.Kind.MEMORY, memory, settings.memoryThreshold);
     }
     return Optional.empty();
   }
 
   private int most(Candidate server) {
-    return server.maxProcesses() > 0 ? server.maxProcesses() : settings.maxProcessesPerServer();
+    return server.maxProcesses() > 0 ? server.maxProcesses() : settings.maxProcessesPerServer;
   }
 
   private static boolean isOver(double used, double threshold) {

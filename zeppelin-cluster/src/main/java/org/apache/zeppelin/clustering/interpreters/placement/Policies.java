@@ -42,7 +42,7 @@ public final class Policies {
     Comparator<Candidate> leastLoaded =
         Comparator.comparingDouble(server -> load(settings, server) / server.weight());
     policies.put(LEAST_LOADED, request -> leastLoaded);
-    double most = settings.togetherThreshold();
+    double most = settings.togetherThreshold;
     Predicate<Candidate> hasRoom = server -> server.cpu() <= most && server.memory() <= most;
     policies.put(
         TOGETHER,
@@ -77,9 +77,9 @@ public final class Policies {
 
   /** The weighted sum of CPU usage, memory usage and processes per core. An idle server has 0. */
   private static double load(PlacementSettings settings, Candidate server) {
-    return settings.cpuWeight() * server.cpuWithPending(settings.pendingCpuThousandths())
-        + settings.memoryWeight() * server.memoryWithPending(settings.pendingMemoryBytes())
-        + settings.processWeight() * server.processes() / server.cores();
+    return settings.cpuWeight * server.cpuWithPending(settings.pendingCpuThousandths)
+        + settings.memoryWeight * server.memoryWithPending(settings.pendingMemoryBytes)
+        + settings.processWeight * server.processes() / server.cores();
   }
 
   private static List<Candidate> sorted(List<Candidate> candidates, Comparator<Candidate> order) {

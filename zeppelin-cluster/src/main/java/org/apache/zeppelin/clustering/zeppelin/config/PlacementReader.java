@@ -14,31 +14,12 @@ final class PlacementReader {
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
   static PlacementSettings read(SettingReader reader) {
-    PlacementSettings placement =
-        PlacementSettings.builder()
-            .policy(reader.text("zeppelin.cluster.placement.policy", Policies.TOGETHER))
-            .weights(
-                reader.decimal("zeppelin.cluster.placement.weight.cpu", 1),
-                reader.decimal("zeppelin.cluster.placement.weight.memory", 1),
-                reader.decimal("zeppelin.cluster.placement.weight.processes", 1))
-            .thresholds(
-                reader.fraction("zeppelin.cluster.placement.threshold.cpu", 0.9),
-                reader.fraction("zeppelin.cluster.placement.threshold.memory", 0.95))
-            .togetherThreshold(
-                reader.fraction("zeppelin.cluster.placement.threshold.together", 0.7))
-            .maxProcessesPerServer(reader.whole("zeppelin.cluster.placement.max", 0, 0))
-            .maxProcessesPerUser(reader.whole("zeppelin.cluster.placement.user.max", 0, 0))
-            .maxProcessesPerUserPerServer(
-                reader.whole("zeppelin.cluster.placement.user.server.max", 0, 0))
-            .build();
+    PlacementSettings placement = new PlacementSettings(reader);
     try {
       Policies.named(placement);
     } catch (IllegalArgumentException e) {
       throw new InvalidSettingException(
-          "zeppelin.cluster.placement.policy",
-          placement.policy(),
-          "unknown policy",
-          e.getMessage());
+          PlacementSettings.POLICY, placement.policy(), "unknown policy", e.getMessage());
     }
     return placement;
   }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /**
@@ -15,7 +16,7 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
  * system properties, zeppelin-site.xml. Throws {@link InvalidSettingException} for invalid numbers.
  */
 @TouchesZeppelin("read the settings")
-final class SettingReader {
+final class SettingReader implements PlacementSettings.Source {
 
   private final ZeppelinConfiguration configuration;
   private final Environment environment;
@@ -40,7 +41,8 @@ final class SettingReader {
     return Set.copyOf(names);
   }
 
-  String text(String name, String otherwise) {
+  @Override
+  public String text(String name, String otherwise) {
     names.add(name);
     // No variable has an empty name.
     String variable = environment.isOfService(variable(name)) ? "" : variable(name);
@@ -79,7 +81,8 @@ final class SettingReader {
     throw wrong(name, value, "at least " + least);
   }
 
-  int whole(String name, int otherwise, int least) {
+  @Override
+  public int whole(String name, int otherwise, int least) {
     long number = number(name, otherwise, least);
     if (number > Integer.MAX_VALUE) {
       throw wrong(name, String.valueOf(number), "at most " + Integer.MAX_VALUE);
@@ -87,7 +90,8 @@ final class SettingReader {
     return (int) number;
   }
 
-  double fraction(String name, double otherwise) {
+  @Override
+  public double fraction(String name, double otherwise) {
     double value = decimal(name, otherwise);
     if (value > 1) {
       throw wrong(name, String.valueOf(value), "a fraction from 0 to 1");
@@ -95,7 +99,8 @@ final class SettingReader {
     return value;
   }
 
-  double decimal(String name, double otherwise) {
+  @Override
+  public double decimal(String name, double otherwise) {
     String value = text(name, String.valueOf(otherwise));
     try {
       double number = Double.parseDouble(value);

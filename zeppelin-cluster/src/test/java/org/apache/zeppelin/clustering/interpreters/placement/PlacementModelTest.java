@@ -36,7 +36,7 @@ public class PlacementModelTest {
     private int max;
 
     private Candidate candidate() {
-      return Candidate.named(id)
+      return new TestServer(id)
           .state(state)
           .cpu((long) (cores * 1000), Math.round(cpu * cores * 1000))
           .memory(1000, Math.round(memory * 1000))
@@ -82,25 +82,25 @@ public class PlacementModelTest {
 
   private static double load(Plain server, PlacementSettings settings) {
     double cpu =
-        server.cpu + server.pending * settings.pendingCpuThousandths() / 1000.0 / server.cores;
-    double memory = server.memory + server.pending * settings.pendingMemoryBytes() / 1000.0;
-    return settings.cpuWeight() * cpu
-        + settings.memoryWeight() * memory
-        + settings.processWeight() * server.processes / server.cores;
+        server.cpu + server.pending * settings.pendingCpuThousandths / 1000.0 / server.cores;
+    double memory = server.memory + server.pending * settings.pendingMemoryBytes / 1000.0;
+    return settings.cpuWeight * cpu
+        + settings.memoryWeight * memory
+        + settings.processWeight * server.processes / server.cores;
   }
 
   private static boolean fits(Plain server, PlacementRequest request, PlacementSettings settings) {
     double cpu =
-        server.cpu + server.pending * settings.pendingCpuThousandths() / 1000.0 / server.cores;
-    double memory = server.memory + server.pending * settings.pendingMemoryBytes() / 1000.0;
-    int max = server.max > 0 ? server.max : settings.maxProcessesPerServer();
-    int userMax = settings.maxProcessesPerUserPerServer();
+        server.cpu + server.pending * settings.pendingCpuThousandths / 1000.0 / server.cores;
+    double memory = server.memory + server.pending * settings.pendingMemoryBytes / 1000.0;
+    int max = server.max > 0 ? server.max : settings.maxProcessesPerServer;
+    int userMax = settings.maxProcessesPerUserPerServer;
     return server.state == ServerState.ONLINE
         && server.labels.containsAll(request.labels())
         && (max == 0 || server.processes < max)
         && (userMax == 0 || server.ofUser < userMax)
         && cpu <= settings.cpuThreshold() + 1e-9
-        && memory <= settings.memoryThreshold() + 1e-9;
+        && memory <= settings.memoryThreshold + 1e-9;
   }
 
   /** Smaller is better. */
@@ -131,20 +131,21 @@ public class PlacementModelTest {
         servers.add(server(i));
       }
       PlacementSettings settings =
-          PlacementSettings.builder()
-              .policy(POLICIES.get(random.nextInt(POLICIES.size())))
-              .weights(random.nextInt(3), random.nextInt(3), random.nextInt(3))
-              .thresholds(0.85, 0.95)
-              .pending(random.nextInt(300), random.nextInt(50))
-              .maxProcessesPerServer(limit())
-              .maxProcessesPerUser(limit() * 2)
-              .maxProcessesPerUserPerServer(limit())
-              .build();
+          new PlacementSettings(
+              new TestPlacement()
+                  .with("policy", POLICIES.get(random.nextInt(POLICIES.size())))
+                  .weights(random.nextInt(3), random.nextInt(3), random.nextInt(3))
+                  .thresholds(0.85, 0.95)
+                  .with("max", limit())
+                  .with("user.max", limit() * 2)
+                  .with("user.server.max", limit()),
+              random.nextInt(300),
+              random.nextInt(50));
       PlacementRequest request = new PlacementRequest("sh", "bob", labels(), "b:6000", "bob");
       PlacementDecision decision = decide(settings, request, servers);
       int ofUser = servers.stream().mapToInt(server -> server.ofUser).sum();
       boolean overUserLimit =
-          settings.maxProcessesPerUser() > 0 && ofUser >= settings.maxProcessesPerUser();
+          settings.maxProcessesPerUser > 0 && ofUser >= settings.maxProcessesPerUser;
       List<String> expected = new ArrayList<>();
       servers.stream()
           .filter(server -> !overUserLimit && fits(server, request, settings))

@@ -20,27 +20,32 @@ public class PlacementTest {
   private static final PlacementRequest GPU =
       new PlacementRequest("spark", "ann", Set.of("gpu"), "b:1", "ann");
 
-  private static Candidate.Builder server(String id, int cpuPercent, int memoryPercent) {
-    return Candidate.named(id)
+  private static TestServer server(String id, int cpuPercent, int memoryPercent) {
+    return new TestServer(id)
         .cpu(4000, cpuPercent * 40L)
         .memory(100L << 30, (long) memoryPercent << 30);
   }
 
-  private static Candidate.Builder idle(String id) {
+  private static TestServer idle(String id) {
     return server(id, 0, 0);
   }
 
-  private static PlacementSettings.Builder settings(String policy) {
-    return PlacementSettings.builder().policy(policy).pending(0, 0);
+  private static TestPlacement settings(String policy) {
+    return new TestPlacement().with("policy", policy);
   }
 
   private static PlacementDecision decide(
-      PlacementSettings.Builder settings, PlacementRequest request, Candidate.Builder... servers) {
+      TestPlacement settings, PlacementRequest request, TestServer... servers) {
+    return decide(settings.build(), request, servers);
+  }
+
+  private static PlacementDecision decide(
+      PlacementSettings settings, PlacementRequest request, TestServer... servers) {
     List<Candidate> candidates =
         List.of(servers).stream()
-            .map(Candidate.Builder::build)
+            .map(TestServer::build)
             .collect(java.util.stream.Collectors.toList());
-    return new Placement(settings.build()).decide(request, candidates);
+    return new Placement(settings).decide(request, candidates);
   }
 
   private static void assertPlaced(PlacementDecision decision, String... servers) {
@@ -57,7 +62,7 @@ public class PlacementTest {
 
   @Test
   public void leastLoadedAddsCpuMemoryAndProcesses() {
-    PlacementSettings.Builder settings = settings(Policies.LEAST_LOADED);
+    TestPlacement settings = settings(Policies.LEAST_LOADED);
     assertPlaced(
         decide(
             settings,
@@ -72,10 +77,10 @@ public class PlacementTest {
 
   @Test
   public void leastLoadedAppliesTheWeights() {
-    PlacementSettings.Builder memoryOnly = settings(Policies.LEAST_LOADED).weights(0, 1, 0);
+    TestPlacement memoryOnly = settings(Policies.LEAST_LOADED).weights(0, 1, 0);
     assertPlaced(
         decide(memoryOnly, ANY, server("a:1", 0, 60), server("b:1", 80, 10)), "b:1", "a:1");
-    PlacementSettings.Builder cpuOnly = settings(Policies.LEAST_LOADED).weights(1, 0, 0);
+    TestPlacement cpuOnly = settings(Policies.LEAST_LOADED).weights(1, 0, 0);
     assertPlaced(decide(cpuOnly, ANY, server("a:1", 0, 60), server("b:1", 80, 10)), "a:1", "b:1");
   }
 
@@ -143,12 +148,12 @@ public class PlacementTest {
         together(
             "ann",
             List.of(
-                Candidate.named("a:1").build(),
-                Candidate.named("b:1").build(),
-                Candidate.named("c:1").build()));
+                new TestServer("a:1").build(),
+                new TestServer("b:1").build(),
+                new TestServer("c:1").build()));
     List<Candidate> busy =
         idle.stream()
-            .map(id -> Candidate.named(id).cpu(1000, id.equals(idle.get(0)) ? 690 : 0).build())
+            .map(id -> new TestServer(id).cpu(1000, id.equals(idle.get(0)) ? 690 : 0).build())
             .collect(Collectors.toList());
     assertEquals(idle, together("ann", busy));
     // Without the first server, the others keep their order, so its scopes can return to it.
@@ -159,9 +164,9 @@ public class PlacementTest {
   public void togetherChoosesTheLeastLoadedServerAboveTheThreshold() {
     List<Candidate> full =
         List.of(
-            Candidate.named("a:1").cpu(1000, 800).build(),
-            Candidate.named("b:1").cpu(1000, 750).build(),
-            Candidate.named("c:1").memory(1000, 710).build());
+            new TestServer("a:1").cpu(1000, 800).build(),
+            new TestServer("b:1").cpu(1000, 750).build(),
+            new TestServer("c:1").memory(1000, 710).build());
     assertEquals(List.of("c:1", "b:1", "a:1"), together("ann", full));
   }
 
@@ -169,9 +174,9 @@ public class PlacementTest {
   public void togetherDistributesScopesByWeight() {
     List<Candidate> servers =
         List.of(
-            Candidate.named("a:1").build(),
-            Candidate.named("b:1").build(),
-            Candidate.named("c:1").weight(2).build());
+            new TestServer("a:1").build(),
+            new TestServer("b:1").build(),
+            new TestServer("c:1").weight(2).build());
     Map<String, Long> first =
         IntStream.range(0, 4_000)
             .mapToObj(i -> together("user" + i, servers).get(0))
@@ -198,8 +203,8 @@ public class PlacementTest {
 
   @Test
   public void newProcessesCountBeforeTheyAppearInTheLoad() {
-    PlacementSettings.Builder settings =
-        settings(Policies.LEAST_LOADED).weights(1, 0, 0).pending(1000, 0);
+    PlacementSettings settings =
+        new PlacementSettings(settings(Policies.LEAST_LOADED).weights(1, 0, 0), 1000, 0);
     assertPlaced(
         decide(settings, ANY, idle("a:1").processes(2, 2, 0), server("b:1", 30, 0)), "b:1", "a:1");
     assertSaid(
@@ -247,7 +252,7 @@ public class PlacementTest {
 
   @Test
   public void serverMustHaveAllRequiredLabels() {
-    Candidate.Builder both = idle("b:1").labels(Set.of("gpu", "big"));
+    TestServer both = idle("b:1").labels(Set.of("gpu", "big"));
     assertPlaced(decide(settings(Policies.SPREAD), GPU, idle("a:1"), both), "b:1");
     assertSaid(
         decide(settings(Policies.SPREAD), GPU, idle("a:1").labels(Set.of("big"))),
@@ -261,8 +266,8 @@ public class PlacementTest {
 
   @Test
   public void startIsRefusedAtTheUserLimitOfTheCluster() {
-    PlacementSettings.Builder settings = settings(Policies.SPREAD).maxProcessesPerUser(3);
-    Candidate.Builder one = idle("a:1").processes(9, 0, 1);
+    TestPlacement settings = settings(Policies.SPREAD).with("user.max", 3);
+    TestServer one = idle("a:1").processes(9, 0, 1);
     assertPlaced(decide(settings, ANY, one, idle("b:1").processes(1, 0, 1)), "b:1", "a:1");
     assertSaid(
         decide(settings, ANY, one, idle("b:1").processes(2, 0, 2)),
@@ -273,8 +278,8 @@ public class PlacementTest {
 
   @Test
   public void startMovesToAnotherServerAtTheUserLimitOfAServer() {
-    PlacementSettings.Builder settings = settings(Policies.PACK).maxProcessesPerUserPerServer(1);
-    Candidate.Builder used = idle("a:1").processes(1, 0, 1);
+    TestPlacement settings = settings(Policies.PACK).with("user.server.max", 1);
+    TestServer used = idle("a:1").processes(1, 0, 1);
     assertPlaced(decide(settings, ANY, used, idle("b:1")), "b:1");
     assertSaid(
         decide(settings, ANY, used),
@@ -285,9 +290,9 @@ public class PlacementTest {
 
   @Test
   public void limitOfAServerOverridesTheLimitOfTheCluster() {
-    PlacementSettings.Builder settings = settings(Policies.PACK).maxProcessesPerServer(2);
-    Candidate.Builder full = idle("a:1").processes(2, 0, 0);
-    Candidate.Builder wide = idle("b:1").processes(2, 0, 0).maxProcesses(3);
+    TestPlacement settings = settings(Policies.PACK).with("max", 2);
+    TestServer full = idle("a:1").processes(2, 0, 0);
+    TestServer wide = idle("b:1").processes(2, 0, 0).maxProcesses(3);
     assertPlaced(decide(settings, ANY, full, wide), "b:1");
     assertSaid(
         decide(settings, ANY, full),
@@ -304,7 +309,7 @@ public class PlacementTest {
   @Test
   public void serverWithUnknownLoadCountsAsIdle() {
     assertPlaced(
-        decide(settings(Policies.LEAST_LOADED), ANY, server("a:1", 5, 5), Candidate.named("b:1")),
+        decide(settings(Policies.LEAST_LOADED), ANY, server("a:1", 5, 5), new TestServer("b:1")),
         "b:1",
         "a:1");
   }
@@ -318,31 +323,28 @@ public class PlacementTest {
         "zeppelin.cluster.placement.policy is 'random' but must be one of"
             + " least-loaded, local-first, pack, spread, together",
         e.getMessage());
-    PlacementSettings.Builder builder = PlacementSettings.builder();
-    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(90, 0.9));
-    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(0.9, 0));
-    assertThrows(IllegalArgumentException.class, () -> builder.weights(-1, 0, 0));
-    assertThrows(IllegalArgumentException.class, () -> builder.maxProcessesPerUser(-1));
-    assertThrows(IllegalArgumentException.class, () -> builder.pending(-1, 0));
+    TestPlacement builder = new TestPlacement();
+    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(90, 0.9).build());
+    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(0.9, 0).build());
   }
 
   @Test
   public void defaults() {
-    PlacementSettings settings = PlacementSettings.builder().build();
+    PlacementSettings settings = new TestPlacement().build();
     assertEquals("together", settings.policy());
-    assertEquals(0.7, settings.togetherThreshold(), 0);
+    assertEquals(0.7, settings.togetherThreshold, 0);
     assertEquals(0.9, settings.cpuThreshold(), 0);
-    assertEquals(0.95, settings.memoryThreshold(), 0);
-    assertEquals(0, settings.maxProcessesPerServer());
-    assertEquals(0, settings.maxProcessesPerUser());
-    assertEquals(0, settings.maxProcessesPerUserPerServer());
-    assertEquals(250, settings.pendingCpuThousandths());
-    assertEquals(256L << 20, settings.pendingMemoryBytes());
+    assertEquals(0.95, settings.memoryThreshold, 0);
+    assertEquals(0, settings.maxProcessesPerServer);
+    assertEquals(0, settings.maxProcessesPerUser);
+    assertEquals(0, settings.maxProcessesPerUserPerServer);
+    assertEquals(250, settings.pendingCpuThousandths);
+    assertEquals(256L << 20, settings.pendingMemoryBytes);
   }
 
   @Test
   public void serverThatDownloadsDependenciesGetsNoProcess() {
-    Candidate.Builder loading = idle("a:1").notReady("downloads the dependencies of spark");
+    TestServer loading = idle("a:1").notReady("downloads the dependencies of spark");
     assertPlaced(decide(settings(Policies.PACK), ANY, loading, server("b:1", 80, 80)), "b:1");
     PlacementDecision waits = decide(settings(Policies.PACK), ANY, loading);
     assertEquals(PlacementDecision.Kind.WAIT, waits.kind());
@@ -354,17 +356,17 @@ public class PlacementTest {
     PlacementRequest request = new PlacementRequest("spark", "ann", Set.of(), "a", "ann");
     List<Candidate> servers =
         List.of(
-            Candidate.named("a").memory(100, 99).build(),
-            Candidate.named("b").processes(1, 0, 0).maxProcesses(1).build(),
-            Candidate.named("c").processes(1, 0, 1).build(),
-            Candidate.named("d").cpu(100, 99).build());
-    PlacementSettings.Builder limits = PlacementSettings.builder().maxProcessesPerUserPerServer(1);
+            new TestServer("a").memory(100, 99).build(),
+            new TestServer("b").processes(1, 0, 0).maxProcesses(1).build(),
+            new TestServer("c").processes(1, 0, 1).build(),
+            new TestServer("d").cpu(100, 99).build());
+    TestPlacement limits = new TestPlacement().with("user.server.max", 1);
     assertEquals(
         Map.of("a", Shortage.MEMORY, "b", Shortage.PROCESSES, "c", Shortage.USER_PROCESSES),
         new Placement(limits.build()).decide(request, servers).shortages());
     assertEquals(
         Shortage.USER_PROCESSES,
-        new Placement(limits.maxProcessesPerUser(1).build())
+        new Placement(limits.with("user.max", 1).build())
             .decide(request, servers)
             .shortages()
             .get("d"));
