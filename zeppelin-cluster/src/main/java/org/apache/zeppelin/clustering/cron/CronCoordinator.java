@@ -75,7 +75,6 @@ public final class CronCoordinator implements AutoCloseable {
       Metadata metadata,
       Servers servers,
       Peers peers,
-      CronNoteClaims owners,
       LocalCron local,
       RetryingWriter retryingWriter,
       long waitMillis,
@@ -84,7 +83,7 @@ public final class CronCoordinator implements AutoCloseable {
     this.servers = servers;
     this.peers = peers;
     this.local = local;
-    this.claims = new FiringClaims(metadata, servers, owners, local, retryingWriter);
+    this.claims = new FiringClaims(metadata, servers, local, retryingWriter);
     this.schedules = new SchedulePublisher(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
     this.waitMillis = waitMillis;
     this.executor = DaemonThreads.pool("cluster-cron", DECIDING_THREADS);

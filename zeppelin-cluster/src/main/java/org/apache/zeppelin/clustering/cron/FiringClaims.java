@@ -40,23 +40,16 @@ final class FiringClaims {
 
   private final Metadata metadata;
   private final Servers servers;
-  private final CronNoteClaims owners;
   private final LocalCron local;
   private final RetryingWriter retryingWriter;
 
   /** The firings that this server has dropped, until a decision passes them, by note. */
   private final Map<String, NavigableSet<Long>> dropped = new ConcurrentHashMap<>();
 
-  FiringClaims(
-      Metadata metadata,
-      Servers servers,
-      CronNoteClaims owners,
-      LocalCron local,
-      RetryingWriter retryingWriter) {
+  FiringClaims(Metadata metadata, Servers servers, LocalCron local, RetryingWriter retryingWriter) {
     this.retryingWriter = retryingWriter;
     this.metadata = metadata;
     this.servers = servers;
-    this.owners = owners;
     this.local = local;
   }
 
@@ -139,7 +132,7 @@ final class FiringClaims {
         if (FiringDecision.of(entry, time, acts, false, false) == FiringDecision.DONE) {
           return Outcome.DECIDED;
         }
-        Optional<String> other = owners.use(noteId, certain);
+        Optional<String> other = local.use(noteId, certain);
         boolean owner = other.isEmpty();
         Result result;
         try {
@@ -182,7 +175,7 @@ final class FiringClaims {
           }
         } finally {
           if (owner) {
-            owners.end(noteId);
+            local.end(noteId);
           }
         }
         seen = Optional.ofNullable(result.getCurrent());
@@ -235,11 +228,11 @@ final class FiringClaims {
    */
   boolean start(FiringRun run) {
     try {
-      if (owners.use(run.noteId(), false).isEmpty()) {
+      if (local.use(run.noteId(), false).isEmpty()) {
         if (servers.session().filter(run.session()::equals).isPresent()) {
           return true;
         }
-        owners.end(run.noteId());
+        local.end(run.noteId());
       }
       LOGGER.info("Firing left to the owner of the note {}", run);
     } catch (IOException | RuntimeException e) {
@@ -297,8 +290,8 @@ final class FiringClaims {
    * the firing.
    */
   void end(FiringRun run) {
-    boolean owned = !Thread.currentThread().isInterrupted() && owners.owns(run.noteId());
-    owners.end(run.noteId());
+    boolean owned = !Thread.currentThread().isInterrupted() && local.owns(run.noteId());
+    local.end(run.noteId());
     synchronized (run) {
       FiringEntry taken = run.entry();
       FiringEntry ended =

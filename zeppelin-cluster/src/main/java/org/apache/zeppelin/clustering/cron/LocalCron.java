@@ -11,6 +11,22 @@ public interface LocalCron {
   boolean present(String noteId);
 
   /**
+   * Makes this server the owner of the note if nobody owns it. If this server is the owner, it
+   * keeps the note until {@link #end}.
+   *
+   * @param certain read the latest committed owner, not this server's copy
+   * @return the other server that owns the note; empty if this server owns it
+   * @throws IOException if this server cannot read the owner
+   */
+  Optional<String> use(String noteId, boolean certain) throws IOException;
+
+  /** True while this server owns the note. It can lose a note that it uses. */
+  boolean owns(String noteId);
+
+  /** Ends the use, so that this server can release the note. */
+  void end(String noteId);
+
+  /**
    * Returns why the note must not run for that time; empty if it must. Only the owner of the note
    * can be certain: other servers may not have received a change of the schedule yet.
    */

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.cron;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,8 +40,14 @@ final class SchedulePublisher {
    * @throws IOException if that takes too long, with a message for the user
    */
   void publish(String noteId, String cron) throws IOException {
+    ScheduleChange change = new ScheduleChange(self, noteId).setCron(cron);
+    Command publish =
+        Command.publish(new PublishCommand().setTopic(TOPIC).setPayload(Codec.encode(change)));
     try {
-      publishAsync(noteId, cron).get(waitMillis, TimeUnit.MILLISECONDS);
+      // After a timeout, the change is still published as soon as a majority is reachable.
+      retryingWriter
+          .commit(TOPIC + "/" + noteId, List.of(publish))
+          .get(waitMillis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw notPublished(e);
     } catch (InterruptedException e) {
@@ -56,22 +61,6 @@ final class SchedulePublisher {
         "The schedule was saved, but the other servers have not received it. Set it again when a"
             + " majority of servers is reachable",
         reason);
-  }
-
-  /**
-   * Publishes the schedule as soon as a majority of servers is reachable. Does not block.
-   *
-   * @param cron null if the note has no schedule any more
-   */
-  CompletableFuture<?> publishAsync(String noteId, String cron) {
-    ScheduleChange change = new ScheduleChange(self, noteId);
-    if (cron != null) {
-      change.setCron(cron);
-    }
-    PublishCommand publish = new PublishCommand();
-    publish.setTopic(TOPIC);
-    publish.setPayload(Codec.encode(change));
-    return retryingWriter.commit(TOPIC + "/" + noteId, List.of(Command.publish(publish)));
   }
 
   /** Returns the change; empty for another topic. */

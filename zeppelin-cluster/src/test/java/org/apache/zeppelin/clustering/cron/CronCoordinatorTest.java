@@ -73,7 +73,7 @@ public class CronCoordinatorTest {
   private final List<Long> missed = new CopyOnWriteArrayList<>();
 
   /** Replaces a server's Zeppelin. A run of the note adds its scheduled time to {@code runs}. */
-  private final class Local implements LocalCron, CronNoteClaims {
+  private final class Local implements LocalCron {
     final TestNode node;
     final Map<String, String> schedules = new ConcurrentHashMap<>();
     final CronCoordinator firings;
@@ -99,7 +99,6 @@ public class CronCoordinatorTest {
               node.metadata,
               node.servers,
               new Peers(node.metadata, node.clients),
-              this,
               this,
               (key, commands) -> node.metadata.commit(commands),
               WAIT_MILLIS,

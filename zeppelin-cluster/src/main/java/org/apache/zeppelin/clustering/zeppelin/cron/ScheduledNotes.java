@@ -3,15 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
-import org.apache.zeppelin.clustering.cron.CronNoteClaims;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.notes.NoteRuns;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -67,37 +64,16 @@ public final class ScheduledNotes implements AutoCloseable {
     this.owners = open.owners();
     this.jobs = jobs;
     this.zone = services.servers().scheduleZone();
-    this.local = new ZeppelinCron(zeppelin, services, notebook, notes, storage, jobs, runs);
+    this.local = new ZeppelinCron(zeppelin, services, notebook, notes, storage, open, jobs, runs);
     this.firings =
         new CronCoordinator(
             services.metadata(),
             services.servers(),
             new Peers(services.metadata(), services.clients()),
-            ownership(open),
             local,
             services.retries()::submit,
             services.settings().cronWaitMillis(),
             services.settings().cronRuns());
-  }
-
-  private static CronNoteClaims ownership(OpenNotes open) {
-    NoteRuns runs = open.runs();
-    return new CronNoteClaims() {
-      @Override
-      public Optional<String> use(String noteId, boolean certain) throws IOException {
-        return runs.begin(noteId, certain);
-      }
-
-      @Override
-      public boolean owns(String noteId) {
-        return open.owners().owns(noteId);
-      }
-
-      @Override
-      public void end(String noteId) {
-        runs.end(noteId);
-      }
-    };
   }
 
   /** Starts to follow the log. Call before this server's session is opened. */

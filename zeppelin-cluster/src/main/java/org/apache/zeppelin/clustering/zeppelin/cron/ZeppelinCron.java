@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -48,6 +49,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   private final Notebook notebook;
   private final NoteManager notes;
   private final NotebookRepo storage;
+  private final OpenNotes open;
   private final QuartzJobs jobs;
   private final ScheduleZone zone;
   private final ZeppelinRuns runs;
@@ -60,6 +62,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       Notebook notebook,
       NoteManager notes,
       NotebookRepo storage,
+      OpenNotes open,
       QuartzJobs jobs,
       ZeppelinRuns runs) {
     this.zeppelin = zeppelin;
@@ -68,6 +71,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     this.notebook = notebook;
     this.notes = notes;
     this.storage = storage;
+    this.open = open;
     this.jobs = jobs;
     this.zone = services.servers().scheduleZone();
     this.runs = runs;
@@ -78,6 +82,21 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   public boolean present(String noteId) {
     String path = notes.getNotesInfo().get(noteId);
     return path != null && !path.startsWith(TRASH);
+  }
+
+  @Override
+  public Optional<String> use(String noteId, boolean certain) throws IOException {
+    return open.runs().begin(noteId, certain);
+  }
+
+  @Override
+  public boolean owns(String noteId) {
+    return open.owners().owns(noteId);
+  }
+
+  @Override
+  public void end(String noteId) {
+    open.runs().end(noteId);
   }
 
   @Override
