@@ -33,13 +33,6 @@ public interface LocalSettings {
   }
 
   /**
-   * Called at each start, before the settings of the cluster are applied.
-   *
-   * @param subjects by key, the names of the changed settings of this server that will be replaced
-   */
-  default void conflicts(Map<String, String> subjects) throws IOException {}
-
-  /**
    * Returns whether this server already has exactly this state.
    *
    * @param json empty if the setting was removed

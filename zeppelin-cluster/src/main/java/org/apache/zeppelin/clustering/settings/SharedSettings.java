@@ -47,6 +47,7 @@ public final class SharedSettings implements AutoCloseable {
   private final Metadata metadata;
   private final Servers servers;
   private final LocalSettings local;
+  private final Report report;
   private final long waitMillis;
   private final LogProgress progress;
   private final Object following = new Object();
@@ -56,6 +57,18 @@ public final class SharedSettings implements AutoCloseable {
   private boolean live;
   private Watch watch;
 
+  /** Receives the conflicts of this server's settings with the cluster. */
+  public interface Report {
+
+    /**
+     * Called at each start, before the settings of the cluster are applied.
+     *
+     * @param subjects by key, the names of the changed settings of this server that will be
+     *     replaced
+     */
+    void conflicts(Map<String, String> subjects) throws IOException;
+  }
+
   /**
    * @param waitMillis how long a user waits at most until this server has applied the change
    * @param nanoTicker monotonic nanoseconds
@@ -64,11 +77,13 @@ public final class SharedSettings implements AutoCloseable {
       Metadata metadata,
       Servers servers,
       LocalSettings local,
+      Report report,
       long waitMillis,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
     this.local = local;
+    this.report = report;
     this.waitMillis = waitMillis;
     this.progress = new LogProgress(nanoTicker);
   }
@@ -147,7 +162,7 @@ public final class SharedSettings implements AutoCloseable {
           conflicts.put(key, subject(key));
         }
       }
-      local.conflicts(conflicts);
+      report.conflicts(conflicts);
     }
   }
 

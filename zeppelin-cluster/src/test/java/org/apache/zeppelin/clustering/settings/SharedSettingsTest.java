@@ -63,8 +63,7 @@ public class SharedSettingsTest {
       return json.startsWith("default");
     }
 
-    @Override
-    public void conflicts(Map<String, String> subjects) {
+    void conflicts(Map<String, String> subjects) {
       conflicts.putAll(subjects);
     }
 
@@ -100,7 +99,8 @@ public class SharedSettingsTest {
   }
 
   private static SharedSettings part(TestNode node, Server local) {
-    return new SharedSettings(node.metadata, node.servers, local, WAIT_MILLIS, System::nanoTime);
+    return new SharedSettings(
+        node.metadata, node.servers, local, local::conflicts, WAIT_MILLIS, System::nanoTime);
   }
 
   @After

@@ -48,7 +48,8 @@ public final class SettingsOfMember implements AutoCloseable {
     return new SharedSettings(
         services.metadata(),
         services.servers(),
-        new ReportedSettings(local, file, services.report()),
+        local,
+        subjects -> services.report().conflicts(file, subjects.values()),
         services.settings().interpreters().callTimeoutMillis(),
         System::nanoTime);
   }

@@ -82,6 +82,11 @@ final class ZeppelinSettings implements LocalSettings {
   }
 
   @Override
+  public boolean isUntouched(String json) {
+    return SettingJson.isUntouched(json);
+  }
+
+  @Override
   public boolean has(String key, Optional<String> json) {
     String id = id(key);
     if (!isSetting(key)) {
