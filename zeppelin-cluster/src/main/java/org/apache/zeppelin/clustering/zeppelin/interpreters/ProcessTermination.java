@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -77,22 +78,11 @@ final class ProcessTermination {
   }
 
   private static boolean completes(Future<?> event) {
-    boolean interrupted = false;
     try {
-      while (true) {
-        try {
-          event.get(WAIT_SECONDS, TimeUnit.SECONDS);
-          return true;
-        } catch (TimeoutException | ExecutionException e) {
-          return false;
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+      Uninterruptibles.getUninterruptibly(event, WAIT_SECONDS, TimeUnit.SECONDS);
+      return true;
+    } catch (TimeoutException | ExecutionException e) {
+      return false;
     }
   }
 }

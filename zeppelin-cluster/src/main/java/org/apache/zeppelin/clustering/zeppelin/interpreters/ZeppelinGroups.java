@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.collect.MapMaker;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,14 @@ public final class ZeppelinGroups implements LocalGroups {
   private final SettingVersions versions;
   private final CurrentParagraph current;
   private final Predicate<String> warm;
-  private final OutdatedGroups outdated = new OutdatedGroups();
+
+  /**
+   * The groups that were created before their setting changed, as long as they are referenced. Weak
+   * keys are compared by identity; Zeppelin's groups are equal when their ids are.
+   */
+  private final Set<ManagedInterpreterGroup> outdated =
+      Collections.newSetFromMap(new MapMaker().weakKeys().makeMap());
+
   private final ThreadFlag creatingHere = new ThreadFlag();
   private final Map<String, Long> epochsHere = new ConcurrentHashMap<>();
 
