@@ -4,6 +4,9 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -39,7 +42,9 @@ public final class RunRegistry {
   private final RunDirectory directory = new RunDirectory(REMEMBERED_RUNS);
   private final ProcessRuns ofProcesses =
       new ProcessRuns(REMEMBERED_GROUPS, REMEMBERED_RUNS_OF_GROUP);
-  private final LocalRuns local = new LocalRuns();
+
+  /** The paragraphs that this server runs. A run begins and ends on the same thread. */
+  private final Map<Thread, RunParam> local = new ConcurrentHashMap<>();
 
   /**
    * @param serverId id of this server
@@ -68,11 +73,11 @@ public final class RunRegistry {
    */
   public void started(RunningProcess process, String noteId, String paragraphId, String userName)
       throws IOException {
-    local.begin(process.interpreterGroupId(), noteId);
+    RunParam run = new RunParam(process.ref(), noteId, paragraphId, serverId);
+    run.setUserName(userName);
+    local.put(Thread.currentThread(), run);
     boolean started = false;
     try {
-      RunParam run = new RunParam(process.ref(), noteId, paragraphId, serverId);
-      run.setUserName(userName);
       // Also stored here, because a server that takes over the process asks this server.
       ofProcesses.started(run);
       use.atManager(
@@ -90,7 +95,7 @@ public final class RunRegistry {
 
   /** Ends a run that was {@linkplain #started started}. Call it on the same thread. */
   public void ended() {
-    local.end();
+    local.remove(Thread.currentThread());
   }
 
   /** Registers a run in a process that this server manages. */
@@ -176,11 +181,17 @@ public final class RunRegistry {
 
   /** Number of paragraphs that this server runs, by note. Only notes with runs. */
   public Map<String, Integer> byNote() {
-    return local.byNote();
+    return count(RunParam::getNoteId);
   }
 
   /** Number of paragraphs that this server runs, by interpreter group. Only groups with runs. */
   public Map<String, Integer> counts() {
-    return local.byGroup();
+    return count(run -> run.getProcess().getInterpreterGroupId());
+  }
+
+  private Map<String, Integer> count(Function<RunParam, String> key) {
+    Map<String, Integer> counts = new TreeMap<>();
+    local.values().forEach(run -> counts.merge(key.apply(run), 1, Integer::sum));
+    return counts;
   }
 }
