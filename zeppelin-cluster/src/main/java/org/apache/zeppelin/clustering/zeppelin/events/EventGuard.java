@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.events;
 
 import java.net.InetAddress;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -58,7 +57,7 @@ public final class EventGuard {
     this.launches = launches;
     Machine machine = new Machine(processIdentity, settings);
     this.identity = new CallerIdentity(new LocalSockets(), launches, processes, machine);
-    this.rules = new EventRules(new Knowledge(launches, runs, mayRun, users));
+    this.rules = new EventRules(launches, runs, mayRun, users);
     this.refusals = new RefusalLog(nanoTicker);
   }
 
@@ -167,59 +166,6 @@ public final class EventGuard {
     @Override
     public boolean launchedHere(long pid, boolean impersonates) {
       return identity.launchedHere(pid, impersonates);
-    }
-  }
-
-  /** This server's data about launches, runs and permissions. */
-  private static final class Knowledge implements EventRules.Facts {
-    private final Launches launches;
-    private final ProcessRuns runs;
-    private final BiPredicate<String, String> mayRun;
-    private final ProcessUsers users;
-
-    private Knowledge(
-        Launches launches,
-        ProcessRuns runs,
-        BiPredicate<String, String> mayRun,
-        ProcessUsers users) {
-      this.launches = launches;
-      this.runs = runs;
-      this.mayRun = mayRun;
-      this.users = users;
-    }
-
-    @Override
-    public boolean launching(String interpreterGroupId) {
-      return launches.of(interpreterGroupId).isPresent();
-    }
-
-    @Override
-    public boolean ran(String interpreterGroupId, String noteId, String paragraphId) {
-      return runs.ran(interpreterGroupId, noteId, paragraphId);
-    }
-
-    @Override
-    public Optional<String> userOf(String interpreterGroupId, String paragraphId) {
-      return runs.userOf(interpreterGroupId, paragraphId);
-    }
-
-    @Override
-    public Set<String> usersOf(String interpreterGroupId) {
-      Set<String> all = new HashSet<>(runs.usersOf(interpreterGroupId));
-      // After a takeover, this server has no list of users who ran paragraphs in the process
-      // before.
-      users.firstUserOf(interpreterGroupId).ifPresent(all::add);
-      return all;
-    }
-
-    @Override
-    public boolean mayUse(String user, String interpreterGroupId) {
-      return users.mayUse(user, interpreterGroupId);
-    }
-
-    @Override
-    public boolean mayRun(String user, String noteId) {
-      return mayRun.test(user, noteId);
     }
   }
 }

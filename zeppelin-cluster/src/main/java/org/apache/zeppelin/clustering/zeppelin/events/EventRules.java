@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.events;
 
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
 import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
 import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
@@ -18,35 +23,20 @@ import org.apache.zeppelin.resource.ResourceId;
 @TouchesZeppelin("decide what a process may tell and ask")
 final class EventRules {
 
-  /** The data on which the decision depends. */
-  interface Facts {
-    /** True while this server launches the group's process. */
-    boolean launching(String interpreterGroupId);
+  private final Launches launches;
+  private final ProcessRuns runs;
+  private final BiPredicate<String, String> mayRun;
+  private final ProcessUsers users;
 
-    /**
-     * True when the paragraph runs, or ran recently, in the group's process.
-     *
-     * @param paragraphId empty for any paragraph of the note
-     */
-    boolean ran(String interpreterGroupId, String noteId, String paragraphId);
-
-    /** The user for whom the group's process runs the paragraph. */
-    Optional<String> userOf(String interpreterGroupId, String paragraphId);
-
-    /** The users for whom the group's process runs paragraphs. */
-    Set<String> usersOf(String interpreterGroupId);
-
-    /** True when the note's permissions let the user run it. */
-    boolean mayRun(String user, String noteId);
-
-    /** True when the user can run paragraphs in the group's process. */
-    boolean mayUse(String user, String interpreterGroupId);
-  }
-
-  private final Facts facts;
-
-  EventRules(Facts facts) {
-    this.facts = facts;
+  /**
+   * @param mayRun tests whether the permissions of a note let a user run it; the user comes first
+   */
+  EventRules(
+      Launches launches, ProcessRuns runs, BiPredicate<String, String> mayRun, ProcessUsers users) {
+    this.launches = launches;
+    this.runs = runs;
+    this.mayRun = mayRun;
+    this.users = users;
   }
 
   /**
@@ -112,18 +102,27 @@ final class EventRules {
   boolean shares(EventCaller caller, String interpreterGroupId) {
     return caller.mayBe(interpreterGroupId)
         || caller.groups().stream()
-            .flatMap(own -> facts.usersOf(own).stream())
+            .flatMap(own -> usersOf(own).stream())
             .distinct()
-            .anyMatch(user -> facts.mayUse(user, interpreterGroupId));
+            .anyMatch(user -> users.mayUse(user, interpreterGroupId));
+  }
+
+  /** The users for whom the group's process runs paragraphs. */
+  private Set<String> usersOf(String interpreterGroupId) {
+    Set<String> all = new HashSet<>(runs.usersOf(interpreterGroupId));
+    // After a takeover, this server has no list of users who ran paragraphs in the process before.
+    users.firstUserOf(interpreterGroupId).ifPresent(all::add);
+    return all;
   }
 
   private Optional<String> registration(EventCaller caller, RegisterInfo info) {
     String group = info.getInterpreterGroupId();
-    if (isExisting(group) && !facts.launching(group)) {
+    boolean launching = launches.of(group).isPresent();
+    if (isExisting(group) && !launching) {
       // Zeppelin ignores this registration, but the process would end if it were refused.
       return Optional.empty();
     }
-    return when(!facts.launching(group), "no process of group " + group + " is being started here")
+    return when(!launching, "no process of group " + group + " is being started here")
         .or(() -> group(caller, group));
   }
 
@@ -156,7 +155,7 @@ final class EventRules {
   }
 
   private boolean ran(EventCaller caller, String noteId, String paragraphId) {
-    return caller.groups().stream().anyMatch(group -> facts.ran(group, noteId, paragraphId));
+    return caller.groups().stream().anyMatch(group -> runs.ran(group, noteId, paragraphId));
   }
 
   /**
@@ -169,8 +168,8 @@ final class EventRules {
         .filter(
             a ->
                 caller.groups().stream()
-                    .flatMap(group -> facts.usersOf(group).stream())
-                    .noneMatch(user -> facts.mayRun(user, a.noteId())))
+                    .flatMap(group -> usersOf(group).stream())
+                    .noneMatch(user -> mayRun.test(user, a.noteId())))
         .map(a -> "no user of the caller's process may run note " + a.noteId());
   }
 
@@ -187,21 +186,20 @@ final class EventRules {
     if (user.isEmpty()) {
       return Optional.of("paragraph " + current + " does not run in the process of the caller");
     }
-    return when(
-        !facts.mayRun(user.get(), note), "user " + user.get() + " may not run note " + note);
+    return when(!mayRun.test(user.get(), note), "user " + user.get() + " may not run note " + note);
   }
 
   /** The user for whom the caller runs the paragraph. */
   Optional<String> userOf(EventCaller caller, String paragraphId) {
     return caller.groups().stream()
-        .flatMap(group -> facts.userOf(group, paragraphId).stream())
+        .flatMap(group -> runs.userOf(group, paragraphId).stream())
         .findFirst();
   }
 
   /** Checks only the user's name. Zeppelin then checks whether the user may read the note. */
   private Optional<String> user(EventCaller caller, String user) {
     return when(
-        caller.groups().stream().noneMatch(group -> facts.usersOf(group).contains(user)),
+        caller.groups().stream().noneMatch(group -> usersOf(group).contains(user)),
         "the process of the caller runs no paragraph for user " + user);
   }
 

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.events;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -14,6 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.thrift.AppOutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.AppOutputUpdateEvent;
 import org.apache.zeppelin.interpreter.thrift.AppStatusUpdateEvent;
@@ -24,6 +30,7 @@ import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
 import org.apache.zeppelin.interpreter.thrift.WebUrlInfo;
+import org.junit.Before;
 import org.junit.Test;
 
 /**
@@ -37,49 +44,33 @@ public class EventRulesTest {
   private static final EventCaller ANNS = EventCaller.certainly("anns");
   private static final EventCaller NEW = EventCaller.certainly("new");
 
-  private final Set<String> launching = new TreeSet<>(Set.of("new"));
+  private static final Map<String, String> USER_OF_GROUP =
+      Map.of("bobs", "bob", "bobs-other", "bob", "anns", "ann");
+
+  private final Launches launches = new Launches();
+  private final ProcessRuns runs = mock(ProcessRuns.class);
+  private final ProcessUsers users = mock(ProcessUsers.class);
   private final EventRules rules =
       new EventRules(
-          new EventRules.Facts() {
-            @Override
-            public boolean launching(String group) {
-              return launching.contains(group);
-            }
+          launches, runs, (user, note) -> note.equals(user) || note.equals("everybody's"), users);
 
-            @Override
-            public boolean ran(String group, String note, String paragraph) {
-              return (group.equals("bobs") && note.equals("bob") && "b".contains(paragraph))
-                  || (group.equals("anns") && note.equals("ann") && "a".contains(paragraph));
-            }
-
-            @Override
-            public Optional<String> userOf(String group, String paragraph) {
-              return usersOf(group).stream().filter(user -> user.startsWith(paragraph)).findFirst();
-            }
-
-            @Override
-            public Set<String> usersOf(String group) {
-              switch (group) {
-                case "bobs":
-                case "bobs-other":
-                  return Set.of("bob");
-                case "anns":
-                  return Set.of("ann");
-                default:
-                  return Set.of();
-              }
-            }
-
-            @Override
-            public boolean mayRun(String user, String note) {
-              return note.equals(user) || note.equals("everybody's");
-            }
-
-            @Override
-            public boolean mayUse(String user, String group) {
-              return group.startsWith(user) || group.equals("shared");
-            }
-          });
+  @Before
+  public void threeProcesses() {
+    ManagedInterpreterGroup launched = mock(ManagedInterpreterGroup.class);
+    when(launched.getId()).thenReturn("new");
+    launches.begin(launched, Set.of(), false);
+    for (String user : List.of("bob", "ann")) {
+      when(runs.ran(user + "s", user, user.substring(0, 1))).thenReturn(true);
+      when(runs.ran(user + "s", user, "")).thenReturn(true);
+    }
+    USER_OF_GROUP.forEach(
+        (group, user) -> {
+          when(runs.usersOf(group)).thenReturn(Set.of(user));
+          when(runs.userOf(group, user.substring(0, 1))).thenReturn(Optional.of(user));
+          when(users.mayUse(user, group)).thenReturn(true);
+          when(users.mayUse(user, "shared")).thenReturn(true);
+        });
+  }
 
   private boolean allows(EventCaller caller, String method, Object... arguments) {
     return rules.refusal(caller, method, arguments, EventAddress.of(method, arguments)).isEmpty();
@@ -162,7 +153,7 @@ public class EventRulesTest {
     assertFalse(allows(BOBS, method, new RegisterInfo("host", 1, "new")));
     assertFalse(allows(EventCaller.STRANGER, method, new RegisterInfo("host", 1, "new")));
     assertFalse("already registered", allows(BOBS, method, new RegisterInfo("host", 1, "bobs")));
-    launching.clear();
+    launches.all().forEach(launches::end);
     assertFalse("the launch has ended", allows(NEW, method, new RegisterInfo("host", 1, "new")));
     assertTrue(
         "Zeppelin ignores this registration",
