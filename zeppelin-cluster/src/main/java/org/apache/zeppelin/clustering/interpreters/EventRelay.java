@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
@@ -66,33 +65,10 @@ public final class EventRelay {
   /**
    * Delivers the call and returns the answer. Retries while the server is a member.
    *
-   * @param unchecked groups, one of which makes the call, if the other server must check whether
-   *     the call is allowed; empty if this server has checked it
+   * @param call gets its sender and number here
    * @throws IOException when the server has left the cluster or refuses the call
    */
-  public byte[] deliver(
-      String server, String interpreterGroupId, byte[] message, Set<String> unchecked)
-      throws IOException {
-    return deliver(
-        server,
-        new EventCall()
-            .setInterpreterGroupId(interpreterGroupId)
-            .setMessage(ByteBuffer.wrap(message))
-            .setUnchecked(unchecked.isEmpty() ? null : unchecked));
-  }
-
-  /** Like {@link #deliver}, for a call that this server has checked, with the user who makes it. */
-  public byte[] deliverFor(String user, String server, String interpreterGroupId, byte[] message)
-      throws IOException {
-    return deliver(
-        server,
-        new EventCall()
-            .setInterpreterGroupId(interpreterGroupId)
-            .setMessage(ByteBuffer.wrap(message))
-            .setUser(user));
-  }
-
-  private byte[] deliver(String server, EventCall call) throws IOException {
+  public byte[] deliver(String server, EventCall call) throws IOException {
     Sender sender = Optional.ofNullable(idle.pollFirst()).orElseGet(() -> new Sender(serverId));
     try {
       return send(server, call.setSender(sender.id).setSequence(++sender.sequence));
@@ -142,7 +118,11 @@ public final class EventRelay {
 
   private void deliver(String server, String interpreterGroupId, byte[] message) {
     try {
-      deliver(server, interpreterGroupId, message, Set.of());
+      deliver(
+          server,
+          new EventCall()
+              .setInterpreterGroupId(interpreterGroupId)
+              .setMessage(ByteBuffer.wrap(message)));
     } catch (IOException e) {
       LOGGER.warn("Event not delivered server={} process={}", server, interpreterGroupId, e);
     }

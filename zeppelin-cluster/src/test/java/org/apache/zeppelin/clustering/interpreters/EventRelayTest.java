@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
+import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -43,8 +43,12 @@ public class EventRelayTest {
     return Mockito.when(peers.callIdempotent(Mockito.any(), Mockito.anyLong(), Mockito.any()));
   }
 
+  private static EventCall event(byte[] message) {
+    return new EventCall().setInterpreterGroupId("group").setMessage(message);
+  }
+
   private byte[] deliver() throws IOException {
-    return relay.deliver("other", "group", new byte[1], Set.of());
+    return relay.deliver("other", event(new byte[1]));
   }
 
   @Test
@@ -81,7 +85,7 @@ public class EventRelayTest {
               return answer;
             });
     byte[] first = {1};
-    assertArrayEquals(ANSWER, relay.deliver("other", "group", first, Set.of()));
+    assertArrayEquals(ANSWER, relay.deliver("other", event(first)));
     assertEquals(1, Collections.frequency(handled, ByteBuffer.wrap(first)));
     assertEquals(101, handled.size());
   }

@@ -7,7 +7,7 @@ import static org.junit.Assert.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.junit.Test;
 
 /** Tests which servers receive what an interpreter process sends. */
@@ -23,7 +23,8 @@ public class ProcessEventsTest extends ProcessServers {
     List<String> sent = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       sent.add("line " + i);
-      nodes.get(0).cluster.events().deliver(target, GROUP, ("line " + i).getBytes(), Set.of());
+      EventCall call = new EventCall().setInterpreterGroupId(GROUP);
+      nodes.get(0).cluster.events().deliver(target, call.setMessage(("line " + i).getBytes()));
     }
     assertEquals(sent, events);
   }

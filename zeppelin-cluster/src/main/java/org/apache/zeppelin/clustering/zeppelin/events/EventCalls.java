@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.events;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TMemoryInputTransport;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 
@@ -40,8 +42,8 @@ final class EventCalls {
    */
   Object call(String server, String about, String method, Object[] arguments, Set<String> unchecked)
       throws TException {
-    return call(
-        method, arguments, message -> cluster.events().deliver(server, about, message, unchecked));
+    EventCall call = new EventCall().setUnchecked(unchecked.isEmpty() ? null : unchecked);
+    return send(server, call.setInterpreterGroupId(about), method, arguments);
   }
 
   /**
@@ -52,19 +54,11 @@ final class EventCalls {
   Object callFor(
       Optional<String> user, String server, String about, String method, Object[] arguments)
       throws TException {
-    return user.isEmpty()
-        ? call(server, about, method, arguments, Set.of())
-        : call(
-            method,
-            arguments,
-            message -> cluster.events().deliverFor(user.get(), server, about, message));
+    EventCall call = new EventCall().setUser(user.orElse(null));
+    return send(server, call.setInterpreterGroupId(about), method, arguments);
   }
 
-  private interface Delivery {
-    byte[] answerTo(byte[] message) throws IOException;
-  }
-
-  private static Object call(String method, Object[] arguments, Delivery delivery)
+  private Object send(String server, EventCall call, String method, Object[] arguments)
       throws TException {
     EventMessage request = new EventMessage();
     invoke(
@@ -76,7 +70,8 @@ final class EventCalls {
         new RemoteInterpreterEventService.Client(new TBinaryProtocol(answer), request.protocol());
     invoke(client, "send_" + method, arguments);
     try {
-      answer.reset(delivery.answerTo(request.bytes()));
+      call.setMessage(ByteBuffer.wrap(request.bytes()));
+      answer.reset(cluster.events().deliver(server, call));
     } catch (IOException e) {
       throw new TException(e.getMessage(), e);
     }

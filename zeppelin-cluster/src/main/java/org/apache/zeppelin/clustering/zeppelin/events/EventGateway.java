@@ -59,8 +59,9 @@ public final class EventGateway {
   private final LiveOutput output;
   private final Owners owners;
   private final AuditLog audit;
-  private final ThreadLocal<Relayed> relayed = new ThreadLocal<>();
-  private final ThreadLocal<String> runner = new ThreadLocal<>();
+
+  /** The call that the thread handles for another server, or that this server has checked. */
+  private final ThreadLocal<EventCall> relayed = new ThreadLocal<>();
 
   public EventGateway(
       InterpreterCluster cluster,
@@ -93,23 +94,6 @@ public final class EventGateway {
     Optional<String> other(String noteId, boolean certain) throws IOException;
   }
 
-  /** Information from another server about a call that it has forwarded. */
-  private static final class Relayed {
-    private final Optional<EventCaller> unchecked;
-    private final String server;
-
-    /**
-     * @param callers groups that can be the caller; empty when the other server has already checked
-     *     the call
-     * @param server id of the other server
-     */
-    private Relayed(Set<String> callers, String server) {
-      this.server = server;
-      this.unchecked =
-          callers.isEmpty() ? Optional.empty() : Optional.of(EventCaller.possibly(callers));
-    }
-  }
-
   /**
    * Refuses a call that the process may not make, and forwards a call that another server must
    * handle.
@@ -118,18 +102,19 @@ public final class EventGateway {
    * @throws TException the refusal, or the error of the other server's event server
    */
   public Object[] forward(String method, Object[] arguments) throws TException {
-    Relayed relay = relayed.get();
+    EventCall relay = relayed.get();
     Optional<EventAddress> address = EventAddress.of(method, arguments);
     if (address.filter(a -> a.noteId().equals(WarmUps.RUN)).isPresent()) {
       return new Object[] {null};
     }
-    if (relay != null && relay.unchecked.isEmpty()) {
+    if (relay != null && relay.getUncheckedSize() == 0) {
       return handle(method, arguments, address);
     }
     Verdict verdict =
         relay == null
             ? guard.judge(method, arguments, address)
-            : guard.judgePassedOn(relay.unchecked.get(), method, arguments, address);
+            : guard.judgePassedOn(
+                EventCaller.possibly(relay.getUnchecked()), method, arguments, address);
     if (relay == null
         && method.equals(REGISTER)
         && verdict.refusal().isPresent()
@@ -189,8 +174,7 @@ public final class EventGateway {
       if (owner.isPresent()) {
         calls.callFor(user, owner.get(), "note " + run.getNoteId(), RUN, new Object[] {run});
       } else {
-        runner.set(user.orElse(null));
-        asChecked(() -> eventServer.runParagraphs(run));
+        asChecked(user, () -> eventServer.runParagraphs(run));
       }
       outcome = Outcome.ACCEPTED;
     } catch (TException e) {
@@ -198,7 +182,6 @@ public final class EventGateway {
       outcome = e.getCause() instanceof IOException ? Outcome.UNKNOWN : outcome;
       throw e;
     } finally {
-      runner.remove();
       if (audit.isOn()) {
         audit.write(line, outcome);
       }
@@ -210,7 +193,7 @@ public final class EventGateway {
    * if a server of an earlier release has checked the call.
    */
   public Optional<String> runner() {
-    return Optional.ofNullable(runner.get());
+    return Optional.ofNullable(relayed.get()).map(EventCall::getUser);
   }
 
   /**
@@ -275,7 +258,8 @@ public final class EventGateway {
       // No group uses the process. Zeppelin would cancel runs that wait for the next one.
       return new Object[] {null};
     }
-    if (output.handle(arguments[0], relayed.get() == null ? HERE : relayed.get().server)) {
+    if (output.handle(
+        arguments[0], relayed.get() == null ? HERE : EventRelay.serverOf(relayed.get()))) {
       return new Object[] {null};
     }
     if (method.equals(WEB_URL)) {
@@ -305,7 +289,8 @@ public final class EventGateway {
     if (!variables.prepare(method, arguments)) {
       return null;
     }
-    asChecked(() -> eventServer.addAngularObject((String) arguments[0], (String) arguments[1]));
+    asChecked(
+        runner(), () -> eventServer.addAngularObject((String) arguments[0], (String) arguments[1]));
     return new Object[] {null};
   }
 
@@ -314,9 +299,9 @@ public final class EventGateway {
   }
 
   /** Calls this server's event server without another check. */
-  private void asChecked(OwnCall call) throws TException {
-    Relayed before = relayed.get();
-    relayed.set(new Relayed(Set.of(), HERE));
+  private void asChecked(Optional<String> user, OwnCall call) throws TException {
+    EventCall before = relayed.get();
+    relayed.set(new EventCall().setSender(HERE).setUser(user.orElse(null)));
     try {
       call.make();
     } finally {
@@ -386,13 +371,10 @@ public final class EventGateway {
    * answer.
    */
   public byte[] receive(EventCall call) {
-    Set<String> unchecked = call.isSetUnchecked() ? call.getUnchecked() : Set.of();
-    relayed.set(new Relayed(unchecked, EventRelay.serverOf(call)));
-    runner.set(call.getUser());
+    relayed.set(call);
     try {
       return EventCalls.handle(eventServer, call.getMessage());
     } finally {
-      runner.remove();
       relayed.remove();
     }
   }

@@ -8,7 +8,7 @@ import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
-import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -101,8 +102,7 @@ public class EventGatewayTest {
     when(cluster.events()).thenReturn(relay);
     when(registry.otherServerOf("note", "p")).thenReturn(Optional.of("other"));
     byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
-    when(relay.deliver(any(), any(), any(), any())).thenReturn(answer);
-    when(relay.deliverFor(any(), any(), any(), any())).thenReturn(answer);
+    when(relay.deliver(any(), any())).thenReturn(answer);
     calls(EventCaller.certainly("md"));
     audit.turn(false);
   }
@@ -127,8 +127,16 @@ public class EventGatewayTest {
     return Arrays.copyOf(answer.getArray(), answer.length());
   }
 
+  private static EventCall call(Set<String> unchecked, String user) {
+    return argThat(
+        call ->
+            call.isSetInterpreterGroupId()
+                && unchecked.equals(call.isSetUnchecked() ? call.getUnchecked() : Set.of())
+                && Objects.equals(user, call.getUser()));
+  }
+
   private void verifyDelivered(Set<String> unchecked) throws Exception {
-    verify(relay).deliver(eq("other"), anyString(), any(), eq(unchecked));
+    verify(relay).deliver(eq("other"), call(unchecked, null));
   }
 
   @Test
@@ -148,7 +156,7 @@ public class EventGatewayTest {
   public void callOfAnUnknownProcessIsNotForwarded() throws Exception {
     calls(EventCaller.STRANGER);
     assertThrows(InterpreterRPCException.class, () -> gateway.forward(METHOD, OUTPUT));
-    verify(relay, never()).deliver(any(), any(), any(), any());
+    verify(relay, never()).deliver(any(), any());
   }
 
   /**
@@ -170,7 +178,7 @@ public class EventGatewayTest {
         .when(server)
         .updateAllOutput(any());
     gateway.receive(call);
-    verify(relay, never()).deliver(any(), any(), any(), any());
+    verify(relay, never()).deliver(any(), any());
     return result[0];
   }
 
@@ -239,11 +247,11 @@ public class EventGatewayTest {
 
     when(owners.other("closed", false)).thenReturn(Optional.of("owner"));
     gateway.forward("runParagraphs", of(run));
-    verify(relay).deliver(eq("owner"), anyString(), any(), eq(Set.of()));
+    verify(relay).deliver(eq("owner"), call(Set.of(), null));
 
     when(runs.userOf("md", "p")).thenReturn(Optional.of("ann"));
     gateway.forward("runParagraphs", of(run));
-    verify(relay).deliverFor(eq("ann"), eq("owner"), anyString(), any());
+    verify(relay).deliver(eq("owner"), call(Set.of(), "ann"));
   }
 
   @Test
@@ -260,8 +268,7 @@ public class EventGatewayTest {
     verify(server).runParagraphs(run);
 
     when(owners.other("N", false)).thenReturn(Optional.of("owner"));
-    when(relay.deliver(any(), any(), any(), any())).thenThrow(new IOException("no answer"));
-    when(relay.deliverFor(any(), any(), any(), any())).thenThrow(new IOException("no answer"));
+    when(relay.deliver(any(), any())).thenThrow(new IOException("no answer"));
     assertThrows(TException.class, () -> gateway.forward("runParagraphs", of(run)));
 
     // The owner checks this call.
@@ -286,11 +293,11 @@ public class EventGatewayTest {
     assertThrows(
         InterpreterRPCException.class,
         () -> gateway.forward("registerInterpreterProcess", register));
-    verify(relay, never()).deliver(any(), any(), any(), any());
+    verify(relay, never()).deliver(any(), any());
     when(processes.othersWhileStarting("pod")).thenReturn(List.of("idle", "other"));
     byte[] taken = process(mock(RemoteInterpreterEventService.Iface.class), registration(register));
-    when(relay.deliver(eq("idle"), any(), any(), any())).thenThrow(new IOException("not here"));
-    when(relay.deliver(eq("other"), any(), any(), any())).thenReturn(taken);
+    when(relay.deliver(eq("idle"), any())).thenThrow(new IOException("not here"));
+    when(relay.deliver(eq("other"), any())).thenReturn(taken);
     assertNotNull(gateway.forward("registerInterpreterProcess", register));
     verifyDelivered(Set.of("pod"));
     calls(EventCaller.certainly("md"));
