@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterManagerService;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
-import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -319,44 +318,14 @@ public final class InterpreterCluster implements AutoCloseable {
     return losses;
   }
 
-  /** Creates the interpreter in the process unless the session already has it. */
-  public void createInterpreter(RunningProcess process, InterpreterParam param) throws IOException {
-    use.createInterpreter(process, param);
-  }
-
-  /**
-   * Publishes the address of the web page that a process serves to all servers. Does nothing if
-   * this server does not manage the group's process.
-   *
-   * @throws IOException when the address cannot be committed
-   */
-  public void webUrl(String interpreterGroupId, String url) throws IOException {
-    use.webUrlHere(interpreterGroupId, url);
-  }
-
-  /** Closes a session of the group's process on any server. The last session stops the process. */
-  public void closeSession(String interpreterGroupId, String sessionId) throws IOException {
-    use.closeSession(interpreterGroupId, sessionId);
-  }
-
-  /** Stops the group's process on any server. */
-  public void stop(String interpreterGroupId) throws IOException {
-    use.stop(interpreterGroupId);
-  }
-
-  /** Stops this process, but not a later one of its group. */
-  public void stop(RunningProcess process) throws IOException {
-    use.stop(process);
+  /** Creates interpreters, closes sessions and stops processes, on any server. */
+  public ProcessUse use() {
+    return use;
   }
 
   /** True while this server stops the group's process. */
   public boolean isStopping(String interpreterGroupId) {
     return managed.get(interpreterGroupId).filter(ManagedProcess::stopping).isPresent();
-  }
-
-  /** Stops all processes of the setting in the cluster. */
-  public void stopSetting(String settingId) throws IOException {
-    use.stopSetting(settingId);
   }
 
   /** The processes that this server manages. */

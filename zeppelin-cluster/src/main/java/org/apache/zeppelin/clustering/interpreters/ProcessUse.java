@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Operations on the processes of the cluster. Each one runs at the manager of the process, which is
- * this server or another one.
+ * this server or another one. Thread-safe; methods block.
  */
-final class ProcessUse {
+public final class ProcessUse {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessUse.class);
   private static final int MAX_URL_CHARS = 2_000;
@@ -80,7 +80,13 @@ final class ProcessUse {
     process.createInterpreter(param, sessions -> manager.sessions(process, sessions));
   }
 
-  void webUrlHere(String interpreterGroupId, String url) throws IOException {
+  /**
+   * Publishes the address of the web page that a process serves to all servers. Does nothing if
+   * this server does not manage the group's process.
+   *
+   * @throws IOException when the address cannot be committed
+   */
+  public void webUrlHere(String interpreterGroupId, String url) throws IOException {
     Optional<ManagedProcess> process = managed.get(interpreterGroupId);
     if (process.isEmpty()
         || Objects.equals(url, process.get().entry().getValue().getProcess().getWebUrl())) {
@@ -129,7 +135,8 @@ final class ProcessUse {
 
   // Operations at any server.
 
-  void createInterpreter(RunningProcess process, InterpreterParam param) throws IOException {
+  /** Creates the interpreter in the process unless the session already has it. */
+  public void createInterpreter(RunningProcess process, InterpreterParam param) throws IOException {
     atManager(
         process,
         () -> createInterpreterHere(param),
@@ -137,8 +144,11 @@ final class ProcessUse {
         RpcCall.of(client -> client.createInterpreter(param)));
   }
 
-  /** Closes the session on any server. Does nothing if the group has no process. */
-  void closeSession(String interpreterGroupId, String sessionId) throws IOException {
+  /**
+   * Closes the session on any server. The last session stops the process. Does nothing if the group
+   * has no process.
+   */
+  public void closeSession(String interpreterGroupId, String sessionId) throws IOException {
     Optional<RunningProcess> process = running(interpreterGroupId);
     if (process.isEmpty()) {
       return;
@@ -151,7 +161,7 @@ final class ProcessUse {
   }
 
   /** Stops the process of the group on any server. */
-  void stop(String interpreterGroupId) throws IOException {
+  public void stop(String interpreterGroupId) throws IOException {
     Optional<RunningProcess> process = running(interpreterGroupId);
     if (process.isPresent()) {
       stop(process.get());
@@ -161,7 +171,7 @@ final class ProcessUse {
   /**
    * Stops all processes of the setting in the cluster. One that hangs does not delay the others.
    */
-  void stopSetting(String settingId) throws IOException {
+  public void stopSetting(String settingId) throws IOException {
     List<Callable<Void>> stops = new ArrayList<>();
     for (Entry entry : Blocking.await(metadata.list(ProcessCommands.key("")))) {
       ProcessEntry process = entry.getValue().getProcess();
@@ -188,7 +198,8 @@ final class ProcessUse {
     }
   }
 
-  void stop(RunningProcess process) throws IOException {
+  /** Stops this process, but not a later one of its group. */
+  public void stop(RunningProcess process) throws IOException {
     ending(process, () -> stopHere(process.ref()), client -> client.stopProcess(process.ref()));
   }
 

@@ -202,7 +202,7 @@ final class Gateways implements AutoCloseable {
 
           @Override
           public void stop(String interpreterGroupId) throws IOException {
-            joined.await().interpreters().cluster().stop(interpreterGroupId);
+            joined.await().interpreters().cluster().use().stop(interpreterGroupId);
           }
         });
   }

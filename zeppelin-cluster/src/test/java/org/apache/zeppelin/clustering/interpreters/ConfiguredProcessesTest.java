@@ -39,7 +39,7 @@ public class ConfiguredProcessesTest extends ProcessServers {
     assertEquals(Map.of("size", "5", "kept", "yes"), started);
     assertEquals(started, find(1).properties().getChanged());
     assertFalse("the process has already started", conf(1).setForGroup("sample", GROUP, FIVE));
-    nodes.get(1).cluster.stop(GROUP);
+    nodes.get(1).cluster.use().stop(GROUP);
     assertEquals("1", find(2).properties().getChanged().get("size"));
   }
 

@@ -49,9 +49,9 @@ public class DrainedProcessesTest extends ProcessServers {
     create(2, process, "one", "Sample");
     create(0, process, "two", "Sample");
     assertEquals(2, world.all().get(0).created.size());
-    nodes.get(2).cluster.closeSession(GROUP, "one");
+    nodes.get(2).cluster.use().closeSession(GROUP, "one");
     assertEquals(0, world.all().get(0).disconnections.get());
-    nodes.get(2).cluster.stop(GROUP);
+    nodes.get(2).cluster.use().stop(GROUP);
     assertFalse(world.all().get(0).alive());
     TestNodes.await(
         "the former manager closes its connections",

@@ -80,7 +80,7 @@ public class InterpreterClusterTest extends ProcessServers {
     RunningProcess process = find(0);
     assertEquals(process.toString(), find(1).toString());
     assertEquals(nodes.get(0).id, process.manager());
-    nodes.get(2).cluster.stop(GROUP);
+    nodes.get(2).cluster.use().stop(GROUP);
     assertEquals(List.of(), world.alive());
     String forgotten = GROUP + "@" + process.epoch();
     await(
@@ -105,13 +105,13 @@ public class InterpreterClusterTest extends ProcessServers {
     for (String session : List.of("s1", "s2")) {
       create(1, process, session, "a.B");
     }
-    nodes.get(2).cluster.closeSession(GROUP, "s1");
+    nodes.get(2).cluster.use().closeSession(GROUP, "s1");
     assertEquals(List.of("s1/a.B"), world.alive().get(0).closed);
     String forgotten = GROUP + "@" + process.epoch() + "/s1";
     await(
         "all servers have removed the session",
         () -> nodes.stream().allMatch(n -> n.local.forgottenSessions.contains(forgotten)));
-    nodes.get(1).cluster.closeSession(GROUP, "s2");
+    nodes.get(1).cluster.use().closeSession(GROUP, "s2");
     assertEquals(List.of(), world.alive());
   }
 
@@ -181,7 +181,7 @@ public class InterpreterClusterTest extends ProcessServers {
       Future<?> stop =
           threads.submit(
               () -> {
-                others.get(0).cluster.stop(GROUP);
+                others.get(0).cluster.use().stop(GROUP);
                 return null;
               });
       await(
@@ -213,7 +213,7 @@ public class InterpreterClusterTest extends ProcessServers {
       Future<?> restart =
           threads.submit(
               () -> {
-                nodes.get(1).cluster.stopSetting("sample");
+                nodes.get(1).cluster.use().stopSetting("sample");
                 return null;
               });
       await("the other process has ended", () -> world.alive().equals(List.of(slow)));

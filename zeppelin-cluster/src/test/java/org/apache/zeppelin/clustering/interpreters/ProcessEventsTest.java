@@ -34,7 +34,7 @@ public class ProcessEventsTest extends ProcessServers {
     RunningProcess process = find(1);
     String told = GROUP + "@" + process.epoch() + " http://page";
     InterpreterCluster manager = cluster(process.manager());
-    manager.webUrl(GROUP, "http://page");
+    manager.use().webUrlHere(GROUP, "http://page");
     for (TestNode node : nodes) {
       await("the server has received the web URL", () -> node.local.webUrls.contains(told));
       assertEquals(Optional.of("http://page"), node.cluster.processes().webUrlOf(process));
@@ -52,7 +52,7 @@ public class ProcessEventsTest extends ProcessServers {
       assertEquals(node.id.equals(process.manager()), other.isEmpty());
       if (other.isPresent()) {
         assertEquals(process.manager(), other.get());
-        node.cluster.webUrl(GROUP, "http://nowhere");
+        node.cluster.use().webUrlHere(GROUP, "http://nowhere");
       }
     }
     assertEquals(Optional.empty(), cluster(process.manager()).processes().webUrlOf(process));

@@ -52,7 +52,7 @@ abstract class ProcessServers {
   void create(int node, RunningProcess process, String session, String className) throws Exception {
     InterpreterParam param =
         new InterpreterParam(process.ref(), session, className, "user", Map.of());
-    nodes.get(node).cluster.createInterpreter(process, param);
+    nodes.get(node).cluster.use().createInterpreter(process, param);
   }
 
   InterpreterCluster cluster(String server) {

@@ -124,10 +124,10 @@ public class ProcessSuccessionTest extends ProcessServers {
     create(0, process, "two", "a.Class");
     nodes.get(0).crash();
     RunningProcess next = find(1);
-    nodes.get(1).cluster.closeSession(next.interpreterGroupId(), "one");
+    nodes.get(1).cluster.use().closeSession(next.interpreterGroupId(), "one");
     assertEquals(List.of("one/a.Class"), world.all().get(0).closed);
     assertEquals(1, world.alive().size());
-    nodes.get(2).cluster.closeSession(next.interpreterGroupId(), "two");
+    nodes.get(2).cluster.use().closeSession(next.interpreterGroupId(), "two");
     assertEquals(0, world.alive().size());
   }
 }

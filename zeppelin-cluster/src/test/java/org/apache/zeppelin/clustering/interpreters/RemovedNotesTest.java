@@ -46,7 +46,7 @@ public class RemovedNotesTest extends ProcessServers {
   private void create(RunningProcess process, String session) throws Exception {
     InterpreterParam param =
         new InterpreterParam(process.ref(), session, "Sample", "ann", Map.of());
-    nodes.get(1).cluster.createInterpreter(process, param);
+    nodes.get(1).cluster.use().createInterpreter(process, param);
   }
 
   private void remove(String note) {

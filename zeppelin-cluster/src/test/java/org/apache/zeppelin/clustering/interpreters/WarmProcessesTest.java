@@ -85,7 +85,7 @@ public class WarmProcessesTest extends ProcessServers {
     assertEquals(used.epoch(), find(0).epoch());
     assertEquals(2, cluster(0).warm().started());
     assertEquals(1, cluster(1).warm().used());
-    cluster(0).stop(GROUP);
+    cluster(0).use().stop(GROUP);
     ended();
 
     for (int round = 0; round < 3; round++) {
@@ -93,7 +93,7 @@ public class WarmProcessesTest extends ProcessServers {
       CompletableFuture<Boolean> end =
           CompletableFuture.supplyAsync(() -> cluster(0).warm().endIfUnused(process.ref(), "test"));
       assertNotEquals(run(process), end.get());
-      cluster(0).stop(GROUP);
+      cluster(0).use().stop(GROUP);
       ended();
     }
   }
@@ -115,7 +115,7 @@ public class WarmProcessesTest extends ProcessServers {
       assertEquals(found.epoch(), findToUse(REQUEST, first).epoch());
       assertEquals(end.get() ? List.of() : List.of(process.ref()), first);
       assertTrue(run(found));
-      cluster(0).stop(GROUP);
+      cluster(0).use().stop(GROUP);
       ended();
     }
   }
@@ -153,7 +153,7 @@ public class WarmProcessesTest extends ProcessServers {
     FutureTask<RunningProcess> run = runDuringTheStart(() -> {});
     RunningProcess process = cluster(0).startWarm(REQUEST, nodes.get(0).id, 0).orElseThrow();
     assertEquals(process.epoch(), run.get().epoch());
-    cluster(0).stop(GROUP);
+    cluster(0).use().stop(GROUP);
     ended();
 
     run =

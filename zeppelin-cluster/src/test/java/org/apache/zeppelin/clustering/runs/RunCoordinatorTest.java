@@ -528,7 +528,7 @@ public class RunCoordinatorTest {
     RunningProcess process = NODES.get(0).cluster.find(request, mock(WaitListener.class));
 
     assertEquals(Run.Outcome.CANCELLED, abortedIn(process).outcome());
-    NODES.get(0).cluster.stop(process.interpreterGroupId());
+    NODES.get(0).cluster.use().stop(process.interpreterGroupId());
     Run run = abortedIn(process);
 
     assertEquals(Run.Outcome.FAILED, run.outcome());
@@ -569,7 +569,7 @@ public class RunCoordinatorTest {
     commitSetting(note, added);
     assertEquals(Run.Outcome.FAILED, abortedIn(process).outcome());
 
-    NODES.get(0).cluster.stop(process.interpreterGroupId());
+    NODES.get(0).cluster.use().stop(process.interpreterGroupId());
     RunningProcess next = NODES.get(0).cluster.find(request, mock(WaitListener.class));
     assertEquals(Run.Outcome.CANCELLED, abortedIn(next).outcome());
   }

@@ -334,7 +334,7 @@ public final class EventGateway {
     Optional<String> manager = cluster.processes().otherManagerOf(group);
     try {
       if (manager.isEmpty()) {
-        cluster.webUrl(group, info.getWeburl());
+        cluster.use().webUrlHere(group, info.getWeburl());
       } else if (relayed.get() == null) {
         calls.call(manager.get(), group, method, arguments, Set.of());
       }

@@ -80,7 +80,7 @@ public final class InterpreterCloser {
           () ->
               ask(
                   "close session " + sessionId + " of interpreter group " + group.getId(),
-                  () -> cluster.closeSession(group.getId(), sessionId));
+                  () -> cluster.use().closeSession(group.getId(), sessionId));
       if (hasOthers(group, sessionId)) {
         unlocked(group, step);
       } else {
@@ -146,7 +146,7 @@ public final class InterpreterCloser {
       groups.abortAndDrop(group, sessionId);
     }
     if (hasProcess && !stopping) {
-      ask("stop interpreter process " + group.getId(), () -> cluster.stop(group.getId()));
+      ask("stop interpreter process " + group.getId(), () -> cluster.use().stop(group.getId()));
     }
   }
 
@@ -171,7 +171,9 @@ public final class InterpreterCloser {
   /** Stops all processes of the setting, including those that this server has never used. */
   public void closeSetting(String settingId) {
     if (!stopping) {
-      ask("stop the processes of interpreter " + settingId, () -> cluster.stopSetting(settingId));
+      ask(
+          "stop the processes of interpreter " + settingId,
+          () -> cluster.use().stopSetting(settingId));
       ask(
           "reset the %conf properties of interpreter " + settingId,
           () -> cluster.conf().dropAllOf(settingId));

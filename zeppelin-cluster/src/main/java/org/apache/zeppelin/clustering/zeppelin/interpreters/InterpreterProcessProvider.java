@@ -224,7 +224,7 @@ public final class InterpreterProcessProvider {
         interpreter.getInterpreterGroup().getInterpreterSetting().getInterpreterInfos().stream()
             .map(InterpreterInfo::getClassName)
             .collect(Collectors.toSet()));
-    cluster.createInterpreter(place.get().process(), param);
+    cluster.use().createInterpreter(place.get().process(), param);
     return true;
   }
 

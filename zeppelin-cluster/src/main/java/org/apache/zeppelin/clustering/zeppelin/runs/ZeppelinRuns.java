@@ -568,7 +568,7 @@ public final class ZeppelinRuns implements LocalRuns {
     for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
       try {
         if (group.endsWith(ending)) {
-          member.processes().stop(group);
+          member.processes().use().stop(group);
         }
       } catch (IOException | MetadataException e) {
         LOGGER.warn("Process of a run not stopped group={}", group, e);

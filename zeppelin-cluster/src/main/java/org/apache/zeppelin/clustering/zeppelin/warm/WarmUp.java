@@ -78,8 +78,11 @@ public final class WarmUp {
     PropertyDiffs.apply(process.properties(), properties);
     for (String name : wish.classes()) {
       if (unused.getAsBoolean()) {
-        cluster.createInterpreter(
-            process, new InterpreterParam(process.ref(), wish.sessionId(), name, user, properties));
+        cluster
+            .use()
+            .createInterpreter(
+                process,
+                new InterpreterParam(process.ref(), wish.sessionId(), name, user, properties));
       }
     }
     for (WarmUpStep step : wish.steps()) {

@@ -219,7 +219,7 @@ final class Warmer {
         // Runs that wait get the next process, and thus their own result of opening and precode.
         if (!cluster.warm().endIfUnused(process.ref(), "its warm-up has failed")
             && cluster.warmUps().holds(host)) {
-          cluster.stop(process);
+          cluster.use().stop(process);
         }
         throw e;
       }

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.PendingConf;
+import org.apache.zeppelin.clustering.interpreters.ProcessUse;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -38,6 +39,7 @@ public class InterpreterCloserTest {
   private static final String GROUP = "sh-shared";
 
   private final InterpreterCluster cluster = mock(InterpreterCluster.class);
+  private final ProcessUse use = mock(ProcessUse.class);
   private final Metadata metadata = mock(Metadata.class);
   private final ProcessEntry process =
       new ProcessEntry().setSessions(Map.of("ann", Set.of("a.B"), "bob", Set.of("a.B")));
@@ -52,6 +54,7 @@ public class InterpreterCloserTest {
 
   @Before
   public void run() {
+    when(cluster.use()).thenReturn(use);
     MetadataView view = mock(MetadataView.class);
     when(metadata.local()).thenReturn(view);
     when(view.get("process/" + GROUP))
@@ -80,7 +83,7 @@ public class InterpreterCloserTest {
                   .join();
               return null;
             })
-        .when(cluster)
+        .when(use)
         .closeSession(GROUP, "ann");
     close();
     assertTrue(opened.isDone());
@@ -95,7 +98,7 @@ public class InterpreterCloserTest {
               locked.set(Thread.holdsLock(group));
               return null;
             })
-        .when(cluster)
+        .when(use)
         .closeSession(GROUP, "ann");
     close();
     assertTrue(locked.get());
@@ -112,13 +115,13 @@ public class InterpreterCloserTest {
     closer.closeGroup(group);
     verify(groups).abortAndDrop(group, "ann");
     verify(groups).abortAndDrop(group, "bob");
-    verify(cluster, never()).closeSession(GROUP, "ann");
-    verify(cluster, never()).stop(GROUP);
+    verify(use, never()).closeSession(GROUP, "ann");
+    verify(use, never()).stop(GROUP);
   }
 
   @Test
   public void aSessionThatCannotBeClosedIsReported() throws Exception {
-    doThrow(new IOException("host1:6000 does not answer")).when(cluster).closeSession(GROUP, "ann");
+    doThrow(new IOException("host1:6000 does not answer")).when(use).closeSession(GROUP, "ann");
     String message = assertThrows(IllegalStateException.class, this::close).getMessage();
     assertEquals(
         "Could not close session ann of interpreter group sh-shared: host1:6000 does not answer",
