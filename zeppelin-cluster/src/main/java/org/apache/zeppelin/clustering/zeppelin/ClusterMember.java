@@ -211,8 +211,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
                 interpreters.settings()::version),
             new WarmUp(
                 interpreters.cluster(),
-                new ProcessLinks(notebook.getInterpreterSettingManager(), services.connector()),
-                zeppelin,
+                new ProcessLinks(
+                    notebook.getInterpreterSettingManager(), services.connector(), zeppelin),
                 gateways.access().credentials(),
                 settings.warm().timeoutMillis()),
             new WarmNotes(

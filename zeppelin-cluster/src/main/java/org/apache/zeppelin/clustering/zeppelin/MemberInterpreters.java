@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessPr
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLogs;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
@@ -91,10 +90,9 @@ final class MemberInterpreters implements AutoCloseable {
     this.manager = manager;
     ClusterSettings configured = services.settings();
     ZeppelinPermissions permissions = gateways.access().permissions();
-    ProcessIdentity identity = new ProcessIdentity();
     AttachedProcesses inPlace = new AttachedProcesses();
     Launches launches = new Launches();
-    ProcessLinks links = new ProcessLinks(manager, services.connector());
+    ProcessLinks links = new ProcessLinks(manager, services.connector(), zeppelin);
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups =
         new ZeppelinGroups(
@@ -108,13 +106,10 @@ final class MemberInterpreters implements AutoCloseable {
             services.servers().id(),
             manager,
             groups,
-            identity,
-            new FormerProcesses(
-                identity, this::releases, configured.interpreters().closeTimeoutMillis()),
+            new FormerProcesses(this::releases, configured.interpreters().closeTimeoutMillis()),
             versions,
             launches,
-            links,
-            zeppelin::disconnect);
+            links);
     this.cluster =
         new InterpreterCluster(
             services.metadata(),
@@ -152,7 +147,6 @@ final class MemberInterpreters implements AutoCloseable {
             new EventGuard(
                 gateways.connections(),
                 launches,
-                identity,
                 manager,
                 () -> services.metadata().local().list(Keys.PROCESS_PREFIX),
                 cluster.runs().ofProcesses(),
@@ -170,7 +164,7 @@ final class MemberInterpreters implements AutoCloseable {
             gateways.audit().log());
     this.provider =
         new InterpreterProcessProvider(
-            cluster, groups, inPlace, gateways.paragraph(), variables, live, zeppelin, links);
+            cluster, groups, inPlace, gateways.paragraph(), variables, live, links);
     this.unsent =
         new UnsentRuns(
             cluster,
@@ -183,8 +177,7 @@ final class MemberInterpreters implements AutoCloseable {
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
-    this.logs =
-        new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()), identity);
+    this.logs = new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()));
     Peers peers = new Peers(services.metadata(), services.clients());
     LocalIdle local = new ZeppelinIdle(manager, groups, processes);
     this.idle =

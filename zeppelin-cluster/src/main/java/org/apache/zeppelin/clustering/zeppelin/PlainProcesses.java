@@ -171,7 +171,7 @@ final class PlainProcesses implements AutoCloseable {
           .resourcePoolGetAll();
       OptionalLong pid =
           FormerProcesses.isThisHost(socket.getInetAddress())
-              ? new LocalSockets().peer(socket, new ProcessIdentity().all(group))
+              ? new LocalSockets().peer(socket, ProcessIdentity.all(group))
               : OptionalLong.of(0);
       if (pid.isEmpty()) {
         report(process, "another process has its address");

@@ -46,7 +46,6 @@ public final class EventGuard {
   public EventGuard(
       EventConnections connections,
       Launches launches,
-      ProcessIdentity processIdentity,
       InterpreterSettingManager settings,
       Supplier<? extends Collection<Entry>> processes,
       ProcessRuns runs,
@@ -55,8 +54,8 @@ public final class EventGuard {
       LongSupplier nanoTicker) {
     this.connections = connections;
     this.launches = launches;
-    Machine machine = new Machine(processIdentity, settings);
-    this.identity = new CallerIdentity(new LocalSockets(), launches, processes, machine);
+    this.identity =
+        new CallerIdentity(new LocalSockets(), launches, processes, new Machine(settings));
     this.rules = new EventRules(launches, runs, mayRun, users);
     this.refusals = new RefusalLog(nanoTicker);
   }
@@ -145,11 +144,9 @@ public final class EventGuard {
 
   /** This machine, and the processes that Zeppelin launches on it. */
   private static final class Machine implements CallerIdentity.Surroundings {
-    private final ProcessIdentity identity;
     private final InterpreterSettingManager settings;
 
-    private Machine(ProcessIdentity identity, InterpreterSettingManager settings) {
-      this.identity = identity;
+    private Machine(InterpreterSettingManager settings) {
       this.settings = settings;
     }
 
@@ -160,12 +157,13 @@ public final class EventGuard {
 
     @Override
     public Set<Long> reporting(String interpreterGroupId) {
-      return identity.all(interpreterGroupId, settings.getInterpreterEventServer().getPort());
+      return ProcessIdentity.all(
+          interpreterGroupId, settings.getInterpreterEventServer().getPort());
     }
 
     @Override
     public boolean launchedHere(long pid, boolean impersonates) {
-      return identity.launchedHere(pid, impersonates);
+      return ProcessIdentity.launchedHere(pid, impersonates);
     }
   }
 }

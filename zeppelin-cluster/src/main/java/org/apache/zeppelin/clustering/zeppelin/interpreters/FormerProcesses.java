@@ -48,7 +48,6 @@ public final class FormerProcesses {
   /** Id and name under which a process loads a class of this module as a Helium application. */
   private static final String APPLICATION = "zeppelin-cluster";
 
-  private final ProcessIdentity identity;
   private final Supplier<Set<String>> releases;
   private final long closeMillis;
 
@@ -56,9 +55,7 @@ public final class FormerProcesses {
    * @param releases versions of this module that run on servers of the cluster
    * @param closeMillis how long the interpreters of a process may take to close
    */
-  public FormerProcesses(
-      ProcessIdentity identity, Supplier<Set<String>> releases, long closeMillis) {
-    this.identity = identity;
+  public FormerProcesses(Supplier<Set<String>> releases, long closeMillis) {
     this.releases = releases;
     this.closeMillis = closeMillis;
   }
@@ -104,7 +101,7 @@ public final class FormerProcesses {
       return;
     }
     // A process that hangs while it stops may no longer accept connections, but still run.
-    if (here && identity.mayBe(process.getPid(), process.getInterpreterGroupId())) {
+    if (here && ProcessIdentity.mayBe(process.getPid(), process.getInterpreterGroupId())) {
       ProcessHandle.of(process.getPid()).ifPresent(ProcessTermination::afterShutdown);
     }
     if (closesPort(process, END_MILLIS)) {

@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterInfo;
@@ -46,7 +45,6 @@ public final class InterpreterProcessProvider {
   private final AngularVariables variables;
   private final LiveOutput output;
   private final ProcessLinks links;
-  private final ZeppelinRelease zeppelin;
 
   public InterpreterProcessProvider(
       InterpreterCluster cluster,
@@ -55,7 +53,6 @@ public final class InterpreterProcessProvider {
       CurrentParagraph paragraph,
       AngularVariables variables,
       LiveOutput output,
-      ZeppelinRelease zeppelin,
       ProcessLinks links) {
     this.cluster = cluster;
     this.groups = groups;
@@ -64,7 +61,6 @@ public final class InterpreterProcessProvider {
     this.variables = variables;
     this.output = output;
     this.links = links;
-    this.zeppelin = zeppelin;
   }
 
   /**
@@ -125,9 +121,7 @@ public final class InterpreterProcessProvider {
         return place.get().zeppelins();
       }
       AttachedProcesses.Place present =
-          inPlace.put(
-              new AttachedProcesses.Place(
-                  process, links.to(group, process, properties, zeppelin::disconnect)));
+          inPlace.put(new AttachedProcesses.Place(process, links.to(group, process, properties)));
       // Read the URL after put(): the watch of the process reports only later changes to the group.
       cluster.processes().webUrlOf(present.process()).ifPresent(group::setWebUrl);
       return present.zeppelins();

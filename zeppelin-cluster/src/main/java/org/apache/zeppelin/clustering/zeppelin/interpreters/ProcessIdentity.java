@@ -34,8 +34,10 @@ public final class ProcessIdentity {
 
   private static final int ARGUMENTS = 4;
 
+  private ProcessIdentity() {}
+
   /** Pids of the group's processes, whichever server has launched them. */
-  public Set<Long> all(String interpreterGroupId) {
+  public static Set<Long> all(String interpreterGroupId) {
     return ProcessHandle.allProcesses()
         .filter(handle -> argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId)))
         .map(ProcessHandle::pid)
@@ -43,7 +45,7 @@ public final class ProcessIdentity {
   }
 
   /** Pids of the group's processes that report to the given event port of this host. */
-  public Set<Long> all(String interpreterGroupId, int eventPort) {
+  public static Set<Long> all(String interpreterGroupId, int eventPort) {
     return handles(interpreterGroupId, eventPort)
         .map(ProcessHandle::pid)
         .collect(Collectors.toSet());
@@ -55,7 +57,7 @@ public final class ProcessIdentity {
    *
    * @param older pids to ignore, of earlier processes that may still be ending
    */
-  Optional<ProcessHandle> find(String interpreterGroupId, int eventPort, Set<Long> older) {
+  static Optional<ProcessHandle> find(String interpreterGroupId, int eventPort, Set<Long> older) {
     return handles(interpreterGroupId, eventPort)
         .filter(handle -> !older.contains(handle.pid()))
         .findFirst();
@@ -70,7 +72,7 @@ public final class ProcessIdentity {
    * Running interpreter processes that this server launched, according to their environment. Empty
    * if the operating system does not show the environment of processes.
    */
-  List<LaunchedProcess> launchedBy(String serverId) {
+  static List<LaunchedProcess> launchedBy(String serverId) {
     String mark = LAUNCHED_BY + "=" + serverId;
     List<LaunchedProcess> launched = new ArrayList<>();
     ProcessHandle.allProcesses()
@@ -96,7 +98,7 @@ public final class ProcessIdentity {
   /**
    * True when the pid belongs to a process of the group, or when its command line cannot be read.
    */
-  boolean mayBe(long pid, String interpreterGroupId) {
+  static boolean mayBe(long pid, String interpreterGroupId) {
     Optional<ProcessHandle> handle = ProcessHandle.of(pid);
     if (handle.isEmpty()) {
       return false;
@@ -109,7 +111,7 @@ public final class ProcessIdentity {
    * Returns the rest of the first argument of the process that begins with the prefix; empty if
    * there is none, or if the command line cannot be read.
    */
-  Optional<String> option(long pid, String prefix) {
+  static Optional<String> option(long pid, String prefix) {
     return ProcessHandle.of(pid).map(ProcessIdentity::commandLine).stream()
         .flatMap(List::stream)
         .filter(argument -> argument.startsWith(prefix))
@@ -124,7 +126,7 @@ public final class ProcessIdentity {
    *
    * @param impersonates true when a service of the operating system can be the parent, as with ssh
    */
-  public boolean launchedHere(long pid, boolean impersonates) {
+  public static boolean launchedHere(long pid, boolean impersonates) {
     Optional<ProcessHandle> ancestor = ProcessHandle.of(pid).flatMap(ProcessHandle::parent);
     while (ancestor.isPresent()) {
       if (ancestor.get().pid() == ProcessHandle.current().pid()) {

@@ -3,10 +3,10 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
@@ -26,13 +26,18 @@ public final class ProcessLinks {
 
   private final InterpreterSettingManager settings;
   private final Optional<ProcessConnector> connector;
+  private final ZeppelinRelease zeppelin;
 
   /**
    * @param connector empty when servers have no certificates
    */
-  public ProcessLinks(InterpreterSettingManager settings, Optional<ProcessConnector> connector) {
+  public ProcessLinks(
+      InterpreterSettingManager settings,
+      Optional<ProcessConnector> connector,
+      ZeppelinRelease zeppelin) {
     this.settings = settings;
     this.connector = connector;
+    this.zeppelin = zeppelin;
   }
 
   /** True when calls to a process on that host go over TLS through a server there. */
@@ -40,23 +45,21 @@ public final class ProcessLinks {
     return connector.filter(c -> c.handles(processHost)).isPresent();
   }
 
-  /**
-   * Calls the process over a connection of its own.
-   *
-   * @param disconnect closes Zeppelin's connections to a process
-   */
-  public <R> R call(
-      RunningProcess process,
-      RemoteFunction<R, Client> function,
-      Consumer<RemoteInterpreterProcess> disconnect) {
+  /** Calls the process over a connection of its own, because a call can wait for long. */
+  public <R> R call(RunningProcess process, RemoteFunction<R, Client> function) {
     String group = process.interpreterGroupId();
     UnownedProcess link = to(group, group, process.host(), process.port(), false);
     try {
       return link.callRemoteFunction(function);
     } finally {
-      disconnect.accept(link);
+      disconnect(link);
       link.hangUp();
     }
+  }
+
+  /** Closes Zeppelin's connections to a process. */
+  void disconnect(RemoteInterpreterProcess process) {
+    zeppelin.disconnect(process);
   }
 
   /**
@@ -82,10 +85,7 @@ public final class ProcessLinks {
    * AttachedProcess}.
    */
   RemoteInterpreterProcess to(
-      ManagedInterpreterGroup group,
-      RunningProcess process,
-      Properties properties,
-      Consumer<RemoteInterpreterProcess> disconnect) {
+      ManagedInterpreterGroup group, RunningProcess process, Properties properties) {
     RemoteInterpreterProcess own = group.getRemoteInterpreterProcess();
     int poolSize = number(properties, POOL_SIZE, DEFAULT_POOL_SIZE);
     Optional<ProcessCalls> calls =
@@ -108,7 +108,7 @@ public final class ProcessLinks {
         poolSize,
         settings.getInterpreterEventServer().getHost(),
         settings.getInterpreterEventServer().getPort(),
-        disconnect);
+        this::disconnect);
   }
 
   private static int number(Properties properties, String name, int otherwise) {

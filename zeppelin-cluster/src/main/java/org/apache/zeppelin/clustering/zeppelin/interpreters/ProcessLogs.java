@@ -18,16 +18,13 @@ public final class ProcessLogs {
 
   private final Function<String, Optional<ProcessEntry>> running;
   private final Machine machine;
-  private final ProcessIdentity identity;
 
   /**
    * @param running returns the running process of an interpreter group
    */
-  public ProcessLogs(
-      Function<String, Optional<ProcessEntry>> running, Machine machine, ProcessIdentity identity) {
+  public ProcessLogs(Function<String, Optional<ProcessEntry>> running, Machine machine) {
     this.running = running;
     this.machine = machine;
-    this.identity = identity;
   }
 
   /**
@@ -56,12 +53,12 @@ public final class ProcessLogs {
               + process.getHost()
               + ". Read its log there, for example with kubectl logs, docker logs or yarn logs");
     }
-    if (!machine.has(process.getHost()) || !identity.mayBe(process.getPid(), interpreterGroupId)) {
+    if (!machine.has(process.getHost())
+        || !ProcessIdentity.mayBe(process.getPid(), interpreterGroupId)) {
       throw new RefusedException(
           "The log of the process of " + interpreterGroupId + " is on host " + process.getHost());
     }
-    return identity
-        .option(process.getPid(), OPTION)
+    return ProcessIdentity.option(process.getPid(), OPTION)
         .map(Path::of)
         .orElseThrow(
             () ->

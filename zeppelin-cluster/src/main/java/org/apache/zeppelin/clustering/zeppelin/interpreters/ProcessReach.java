@@ -17,11 +17,13 @@ final class ProcessReach {
 
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
+  private ProcessReach() {}
+
   /**
    * @param managerHost host of the server that manages the process
    * @throws IOException when this server cannot connect; the message says what to configure
    */
-  void require(ProcessEntry process, String managerHost) throws IOException {
+  static void require(ProcessEntry process, String managerHost) throws IOException {
     String obstacle = "";
     try (Socket socket = new Socket()) {
       boolean managerIsHere = FormerProcesses.isThisHost(InetAddress.getByName(managerHost));

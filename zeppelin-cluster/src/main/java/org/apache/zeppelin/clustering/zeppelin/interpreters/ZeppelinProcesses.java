@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
@@ -25,9 +24,7 @@ import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
-import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
-import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,37 +39,29 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final String serverId;
   private final InterpreterSettingManager settings;
   private final ZeppelinGroups groups;
-  private final ProcessIdentity identity;
   private final FormerProcesses former;
   private final SettingVersions versions;
   private final Launches launches;
   private final ProcessLinks links;
-  private final Consumer<RemoteInterpreterProcess> disconnect;
-  private final ProcessReach reach = new ProcessReach();
 
   /**
    * @param serverId this server's id, which is put in the environment of each launched process
-   * @param disconnect closes Zeppelin's connections to a process
    */
   public ZeppelinProcesses(
       String serverId,
       InterpreterSettingManager settings,
       ZeppelinGroups groups,
-      ProcessIdentity identity,
       FormerProcesses former,
       SettingVersions versions,
       Launches launches,
-      ProcessLinks links,
-      Consumer<RemoteInterpreterProcess> disconnect) {
+      ProcessLinks links) {
     this.serverId = serverId;
     this.settings = settings;
     this.groups = groups;
-    this.identity = identity;
     this.former = former;
     this.versions = versions;
     this.launches = launches;
     this.links = links;
-    this.disconnect = disconnect;
   }
 
   @Override
@@ -84,7 +73,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   public LocalProcess start(GroupRequest request, long epoch) throws IOException {
     ManagedInterpreterGroup group = groups.fresh(request, epoch);
     int eventPort = settings.getInterpreterEventServer().getPort();
-    Set<Long> older = identity.all(group.getId(), eventPort);
+    Set<Long> older = ProcessIdentity.all(group.getId(), eventPort);
     InterpreterSetting setting = group.getInterpreterSetting();
     SettingReadiness.require(setting);
     Map<String, String> ofSetting = InterpreterProcessProvider.strings(setting.getJavaProperties());
@@ -112,7 +101,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
               : launch
                   .pid()
                   .flatMap(ProcessHandle::of)
-                  .or(() -> identity.find(group.getId(), eventPort, older));
+                  .or(() -> ProcessIdentity.find(group.getId(), eventPort, older));
       if (existing) {
         process =
             links.to(
@@ -124,7 +113,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
           handle,
           existing,
           PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
-          disconnect,
+          links::disconnect,
           System::nanoTime);
     } catch (IOException | RuntimeException e) {
       // Zeppelin keeps the process object of a failed start, and the next start must not reuse it.
@@ -159,24 +148,24 @@ public final class ZeppelinProcesses implements LocalInterpreters {
         handle,
         false,
         RunningProcess.propertiesOf(process),
-        disconnect,
+        links::disconnect,
         System::nanoTime);
   }
 
   /** See {@link LiveOutput.Request}. */
   public void resendOutput(RunningProcess process, String noteId, String paragraphId)
       throws IOException {
-    requireLoaded(call(process, client -> former.resendOutput(client, noteId, paragraphId)));
+    requireLoaded(links.call(process, client -> former.resendOutput(client, noteId, paragraphId)));
   }
 
   /** Makes the process record which paragraphs of this sender it receives. */
   public void recordParagraphs(RunningProcess process, String sender) throws IOException {
-    requireLoaded(call(process, client -> former.recordParagraphs(client, sender)));
+    requireLoaded(links.call(process, client -> former.recordParagraphs(client, sender)));
   }
 
   /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
   public String askReceived(RunningProcess process, String mark, String paragraphId) {
-    return call(process, client -> former.askReceived(client, mark, paragraphId));
+    return links.call(process, client -> former.askReceived(client, mark, paragraphId));
   }
 
   private static void requireLoaded(Map<String, String> failures) throws IOException {
@@ -186,11 +175,6 @@ public final class ZeppelinProcesses implements LocalInterpreters {
               + failures
               + "). Install the module under the same path on all machines");
     }
-  }
-
-  /** Has its own connection, because a call can wait for long. */
-  private <R> R call(RunningProcess process, RemoteFunction<R, Client> function) {
-    return links.call(process, function, disconnect);
   }
 
   /** See {@link FormerProcesses#backgroundWork}. */
@@ -204,7 +188,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
           () -> work.set(link.callRemoteFunction(former::backgroundWork).values()));
       return work.get();
     } finally {
-      disconnect.accept(link);
+      links.disconnect(link);
       link.hangUp();
     }
   }
@@ -223,8 +207,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       }
     }
     if (!group.getInterpreterSetting().getOption().isExistingProcess()) {
-      identity
-          .find(group.getId(), settings.getInterpreterEventServer().getPort(), older)
+      ProcessIdentity.find(group.getId(), settings.getInterpreterEventServer().getPort(), older)
           .ifPresent(ProcessTermination::terminate);
     }
   }
@@ -243,7 +226,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
                 || host(process.getManager()).equals(host(serverId)));
     return !here
         || process.getPid() == 0
-        || identity.mayBe(process.getPid(), process.getInterpreterGroupId());
+        || ProcessIdentity.mayBe(process.getPid(), process.getInterpreterGroupId());
   }
 
   private static boolean isLoopback(String host) {
@@ -266,18 +249,18 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   @Override
   public void requireReachable(ProcessEntry process, String managerHost) throws IOException {
     if (!links.throughServers(process.getHost())) {
-      reach.require(process, managerHost);
+      ProcessReach.require(process, managerHost);
     }
   }
 
   @Override
   public List<LaunchedProcess> launched() {
-    return identity.launchedBy(serverId);
+    return ProcessIdentity.launchedBy(serverId);
   }
 
   @Override
   public void end(LaunchedProcess process) {
-    if (identity.mayBe(process.pid(), process.interpreterGroupId())) {
+    if (ProcessIdentity.mayBe(process.pid(), process.interpreterGroupId())) {
       ProcessHandle.of(process.pid()).ifPresent(ProcessTermination::terminate);
     }
   }

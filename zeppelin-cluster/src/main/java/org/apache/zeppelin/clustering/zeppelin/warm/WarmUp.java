@@ -22,7 +22,6 @@ import org.apache.zeppelin.clustering.warm.WarmUpStep;
 import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentials;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.display.GUI;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
@@ -48,19 +47,16 @@ public final class WarmUp {
 
   private final InterpreterCluster cluster;
   private final ProcessLinks links;
-  private final ZeppelinRelease zeppelin;
   private final ZeppelinCredentials credentials;
   private final long timeoutMillis;
 
   public WarmUp(
       InterpreterCluster cluster,
       ProcessLinks links,
-      ZeppelinRelease zeppelin,
       ZeppelinCredentials credentials,
       long timeoutMillis) {
     this.cluster = cluster;
     this.links = links;
-    this.zeppelin = zeppelin;
     this.credentials = credentials;
     this.timeoutMillis = timeoutMillis;
   }
@@ -137,8 +133,7 @@ public final class WarmUp {
   /** On another thread, because calls to a process have no timeout. */
   private <R> CompletableFuture<R> call(RunningProcess process, RemoteFunction<R, Client> call) {
     return CompletableFuture.supplyAsync(
-        () -> links.call(process, call, zeppelin::disconnect),
-        task -> DaemonThreads.start("cluster-warm-up", task));
+        () -> links.call(process, call), task -> DaemonThreads.start("cluster-warm-up", task));
   }
 
   private static boolean await(Future<?> call, long millis)

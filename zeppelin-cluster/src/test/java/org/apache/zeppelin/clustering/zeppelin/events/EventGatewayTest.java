@@ -40,7 +40,6 @@ import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -82,7 +81,6 @@ public class EventGatewayTest {
           new EventGuard(
               connections,
               launches,
-              new ProcessIdentity(),
               settings,
               List::of,
               runs,

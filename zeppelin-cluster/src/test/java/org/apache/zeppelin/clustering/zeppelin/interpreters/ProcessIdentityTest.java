@@ -42,13 +42,12 @@ public class ProcessIdentityTest {
 
   @Test
   public void processLaunchedByThisServerIsRecognised() throws Exception {
-    ProcessIdentity identity = new ProcessIdentity();
     Process process = new ProcessBuilder("sleep", "60").start();
     try {
-      assertTrue(identity.launchedHere(process.pid(), false));
+      assertTrue(ProcessIdentity.launchedHere(process.pid(), false));
       long parent = ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(1L);
-      assertFalse(identity.launchedHere(parent, false));
-      assertTrue(identity.launchedHere(parent, true));
+      assertFalse(ProcessIdentity.launchedHere(parent, false));
+      assertTrue(ProcessIdentity.launchedHere(parent, true));
     } finally {
       process.destroyForcibly().waitFor();
     }

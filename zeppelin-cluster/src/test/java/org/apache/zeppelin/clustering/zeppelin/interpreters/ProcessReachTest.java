@@ -16,8 +16,6 @@ public class ProcessReachTest {
   /** An address from a block for documentation, which no machine has. */
   private static final String ELSEWHERE = "198.51.100.7";
 
-  private final ProcessReach reach = new ProcessReach();
-
   private static ProcessEntry at(String host, int port) {
     return new ProcessEntry(
             "spark-shared", "spark", "spark", "", "", ProcessState.RUNNING, "a:1", "session")
@@ -27,7 +25,7 @@ public class ProcessReachTest {
 
   private void refused(ProcessEntry process, String managerHost, String advice) {
     IOException refusal =
-        assertThrows(IOException.class, () -> reach.require(process, managerHost));
+        assertThrows(IOException.class, () -> ProcessReach.require(process, managerHost));
     assertTrue(refusal.getMessage(), refusal.getMessage().contains(advice));
   }
 
@@ -35,7 +33,7 @@ public class ProcessReachTest {
   public void loopbackAddressIsAcceptedOnlyOnTheMachineOfTheManager() throws Exception {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ProcessEntry process = at("127.0.0.1", socket.getLocalPort());
-      reach.require(process, "localhost");
+      ProcessReach.require(process, "localhost");
       refused(process, ELSEWHERE, "on " + ELSEWHERE + ", or for a container");
       refused(process.setExisting(true), ELSEWHERE, "In the interpreter setting, enter a host");
     }
