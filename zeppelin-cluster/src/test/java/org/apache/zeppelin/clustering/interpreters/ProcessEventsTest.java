@@ -7,7 +7,7 @@ import static org.junit.Assert.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.junit.Test;
 
 /** Tests which servers receive what an interpreter process sends. */
@@ -23,7 +23,8 @@ public class ProcessEventsTest extends ProcessServers {
     List<String> sent = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       sent.add("line " + i);
-      nodes.get(0).cluster.events().deliver(target, GROUP, ("line " + i).getBytes(), Set.of());
+      EventCall call = new EventCall().setInterpreterGroupId(GROUP);
+      nodes.get(0).cluster.events().deliver(target, call.setMessage(("line " + i).getBytes()));
     }
     assertEquals(sent, events);
   }
@@ -33,7 +34,7 @@ public class ProcessEventsTest extends ProcessServers {
     RunningProcess process = find(1);
     String told = GROUP + "@" + process.epoch() + " http://page";
     InterpreterCluster manager = cluster(process.manager());
-    manager.webUrl(GROUP, "http://page");
+    manager.use().webUrlHere(GROUP, "http://page");
     for (TestNode node : nodes) {
       await("the server has received the web URL", () -> node.local.webUrls.contains(told));
       assertEquals(Optional.of("http://page"), node.cluster.processes().webUrlOf(process));
@@ -51,7 +52,7 @@ public class ProcessEventsTest extends ProcessServers {
       assertEquals(node.id.equals(process.manager()), other.isEmpty());
       if (other.isPresent()) {
         assertEquals(process.manager(), other.get());
-        node.cluster.webUrl(GROUP, "http://nowhere");
+        node.cluster.use().webUrlHere(GROUP, "http://nowhere");
       }
     }
     assertEquals(Optional.empty(), cluster(process.manager()).processes().webUrlOf(process));
