@@ -70,7 +70,7 @@ final class SimulatedServer implements AutoCloseable {
     rpc =
         new RpcServer(
             new InetSocketAddress("localhost", servicePort),
-            new DeferredService(id),
+            new DeferredService(id).calls(),
             TestLimits.SERVER,
             RpcSockets.plain(),
             System::nanoTime,

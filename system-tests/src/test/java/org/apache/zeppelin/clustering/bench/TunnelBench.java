@@ -107,7 +107,7 @@ public final class TunnelBench {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), process.port());
     return new RpcServer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-        new DeferredService("bench"),
+        new DeferredService("bench").calls(),
         TestLimits.SERVER,
         sockets(tls),
         System::nanoTime,

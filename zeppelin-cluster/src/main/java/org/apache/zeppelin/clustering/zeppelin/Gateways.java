@@ -118,7 +118,8 @@ final class Gateways implements AutoCloseable {
             new ConfigurationCopy(services)::keepRemote);
     this.clientSessions = clientSessions();
     this.notices =
-        new Notices(serverId, peers, services.service(), callMillis, System::currentTimeMillis);
+        new Notices(
+            serverId, peers, services.service().calls(), callMillis, System::currentTimeMillis);
     this.rest =
         new RestGateway(
             new RestAnswers(
@@ -139,7 +140,7 @@ final class Gateways implements AutoCloseable {
                         RESTART_WAIT_MILLIS),
                     notices),
                 new LogRequests(
-                    serverId, services.metadata(), peers, services.service(), callMillis),
+                    serverId, services.metadata(), peers, services.service().calls(), callMillis),
                 new StatusApi(
                     services.metadata(),
                     services.servers(),

@@ -109,7 +109,7 @@ public final class TestNode {
     this.rpc =
         new RpcServer(
             new InetSocketAddress("localhost", servicePort),
-            service,
+            service.calls(),
             TestLimits.SERVER,
             RpcSockets.plain(),
             System::nanoTime,

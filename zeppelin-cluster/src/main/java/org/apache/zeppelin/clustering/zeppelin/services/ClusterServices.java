@@ -142,7 +142,7 @@ public final class ClusterServices {
     this.rpc =
         new RpcServer(
             new InetSocketAddress(settings.bind(), settings.servicePort()),
-            service,
+            service.calls(),
             settings.rpcLimits(),
             sockets,
             System::nanoTime,
