@@ -29,7 +29,7 @@ final class IdleTime {
   static boolean isOver(long now, long lastAccess, long timeout, LoginSettings settings) {
     return timeout >= 0
         && now - lastAccess
-            > timeout + interval(timeout, settings) + settings.clockDifferenceMillis();
+            > timeout + interval(timeout, settings) + settings.clockDifferenceMillis;
   }
 
   /** As the other method, for the login in an entry. */
@@ -46,7 +46,7 @@ final class IdleTime {
 
   private static long interval(long timeout, LoginSettings settings) {
     return timeout < 0
-        ? settings.touchIntervalMillis()
-        : Math.min(settings.touchIntervalMillis(), timeout / TOUCHES_PER_TIMEOUT);
+        ? settings.touchIntervalMillis
+        : Math.min(settings.touchIntervalMillis, timeout / TOUCHES_PER_TIMEOUT);
   }
 }

@@ -73,7 +73,7 @@ final class LoginEntries {
 
   /** Returns the entry, to decide whether a login is accepted. */
   Optional<Entry> read(String key) {
-    return read(key, settings.waitMillis());
+    return read(key, settings.waitMillis);
   }
 
   /**
@@ -82,7 +82,7 @@ final class LoginEntries {
    * @param waitMillis longest time to wait for a majority
    */
   Optional<Entry> read(String key, long waitMillis) {
-    awaitFresh(settings.staleMaxMillis(), waitMillis);
+    awaitFresh(settings.staleMaxMillis, waitMillis);
     MetadataView view = metadata.local();
     if (own.isRemoved(key, view)) {
       return Optional.empty();
@@ -229,7 +229,7 @@ final class LoginEntries {
 
   /** Waits until this server's copy has everything that was committed {@code millis} ago. */
   private void awaitFresh(long millis) {
-    awaitFresh(millis, settings.waitMillis());
+    awaitFresh(millis, settings.waitMillis);
   }
 
   private void awaitFresh(long millis, long waitMillis) {
@@ -246,7 +246,7 @@ final class LoginEntries {
   }
 
   private <T> T await(CompletableFuture<T> future) {
-    return await(future, settings.waitMillis());
+    return await(future, settings.waitMillis);
   }
 
   private static <T> T await(CompletableFuture<T> future, long waitMillis) {

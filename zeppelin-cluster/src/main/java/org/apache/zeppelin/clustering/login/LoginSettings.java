@@ -4,15 +4,15 @@ package org.apache.zeppelin.clustering.login;
 /** Timeouts and limits of logins. Immutable. */
 public final class LoginSettings {
 
-  private final long staleMaxMillis;
-  private final long touchIntervalMillis;
-  private final long clockDifferenceMillis;
-  private final long waitMillis;
+  final long staleMaxMillis;
+  final long touchIntervalMillis;
+  final long clockDifferenceMillis;
+  final long waitMillis;
   private final long rolesMaxAgeMillis;
-  private final int maxPerUser;
-  private final int maxBytes;
-  private final int begunWritesPerMinute;
-  private final int maxBegun;
+  final int maxPerUser;
+  final int maxBytes;
+  final int begunWritesPerMinute;
+  final int maxBegun;
 
   /**
    * @param staleMaxMillis how long a server may accept a login that ended on another server
@@ -46,39 +46,7 @@ public final class LoginSettings {
     this.maxBegun = maxBegun;
   }
 
-  long staleMaxMillis() {
-    return staleMaxMillis;
-  }
-
-  long touchIntervalMillis() {
-    return touchIntervalMillis;
-  }
-
-  long clockDifferenceMillis() {
-    return clockDifferenceMillis;
-  }
-
-  long waitMillis() {
-    return waitMillis;
-  }
-
   public long rolesMaxAgeMillis() {
     return rolesMaxAgeMillis;
-  }
-
-  int maxPerUser() {
-    return maxPerUser;
-  }
-
-  int maxBytes() {
-    return maxBytes;
-  }
-
-  int begunWritesPerMinute() {
-    return begunWritesPerMinute;
-  }
-
-  int maxBegun() {
-    return maxBegun;
   }
 }

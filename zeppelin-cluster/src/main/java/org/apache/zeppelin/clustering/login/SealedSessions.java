@@ -92,7 +92,7 @@ final class SealedSessions {
     }
     try {
       String sealed = Seal.close(id, shared);
-      if (sealed.length() > settings.maxBytes()) {
+      if (sealed.length() > settings.maxBytes) {
         return refuse("the session is larger than zeppelin.cluster.login.max.bytes");
       }
       opened.put(Tickets.keyOfSession(id), new Content(sealed, shared));
@@ -131,13 +131,13 @@ final class SealedSessions {
       writes = 0;
     }
     writes++;
-    if (writes == settings.begunWritesPerMinute() + 1L) {
+    if (writes == settings.begunWritesPerMinute + 1L) {
       LOGGER.warn(
           "New logins refused for up to a minute: too many have begun"
               + " (zeppelin.cluster.login.begun.writes.per.minute) max={}",
-          settings.begunWritesPerMinute());
+          settings.begunWritesPerMinute);
     }
-    if (writes > settings.begunWritesPerMinute()) {
+    if (writes > settings.begunWritesPerMinute) {
       throw LoginUnavailableException.tooMany();
     }
   }

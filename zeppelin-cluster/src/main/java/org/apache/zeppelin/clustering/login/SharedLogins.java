@@ -5,7 +5,6 @@ import java.io.Serializable;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -60,8 +59,7 @@ public final class SharedLogins {
     this.sessions =
         new SharedSessions(
             entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
-    this.tickets =
-        new Tickets(entries, users, settings, wallClockMillis, () -> UUID.randomUUID().toString());
+    this.tickets = new Tickets(entries, users, settings, wallClockMillis);
   }
 
   /**

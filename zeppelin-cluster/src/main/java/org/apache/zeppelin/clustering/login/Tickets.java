@@ -3,9 +3,9 @@ package org.apache.zeppelin.clustering.login;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -26,23 +26,17 @@ final class Tickets {
   private final UserLogins logins;
   private final LoginSettings settings;
   private final LongSupplier wallClockMillis;
-  private final Supplier<String> random;
   private final Map<String, String> withoutSession = new ConcurrentHashMap<>();
 
-  /**
-   * @param random returns a new text at each call, which cannot be guessed
-   */
   Tickets(
       LoginEntries entries,
       UserLogins logins,
       LoginSettings settings,
-      LongSupplier wallClockMillis,
-      Supplier<String> random) {
+      LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
-    this.random = random;
   }
 
   /** The ticket of a session. */
@@ -102,7 +96,8 @@ final class Tickets {
     String ticket =
         sessionId
             .map(Tickets::of)
-            .orElseGet(() -> withoutSession.computeIfAbsent(user, u -> random.get()));
+            .orElseGet(
+                () -> withoutSession.computeIfAbsent(user, u -> UUID.randomUUID().toString()));
     String key = key(ticket);
     while (entries.latest(key).isEmpty()) {
       if (entries.compareAndSet(key, 0, EntryValue.login(login))) {

@@ -202,26 +202,26 @@ final class UserLogins {
         surplus(
             key,
             login -> !SessionForm.isBegun(login) && user.equals(userOf(login)),
-            settings.maxPerUser());
+            settings.maxPerUser);
     if (!surplus.isEmpty() && reported.add(user)) {
       LOGGER.warn(
           "Login limit of a user reached (zeppelin.cluster.login.max.per.user), each further login"
               + " ends the least used one. Scripts should log out, or use one login for all calls"
               + " user={} max={}",
           user,
-          settings.maxPerUser());
+          settings.maxPerUser);
     }
     endSurplus(surplus, user);
   }
 
   /** Begun logins have no user yet, so they have one limit together. */
   private void begun(String key, String user) {
-    List<Entry> surplus = surplus(key, SessionForm::isBegun, settings.maxBegun());
+    List<Entry> surplus = surplus(key, SessionForm::isBegun, settings.maxBegun);
     if (!surplus.isEmpty() && !begunReported.getAndSet(true)) {
       LOGGER.warn(
           "Limit of begun logins reached (zeppelin.cluster.login.begun.max), each further one ends"
               + " the oldest. Limit the requests of each address in the load balancer max={}",
-          settings.maxBegun());
+          settings.maxBegun);
     }
     endSurplus(surplus, user);
   }

@@ -54,8 +54,8 @@ final class ConnectionPool {
         return null;
       }
       long idleMillis = TimeUnit.NANOSECONDS.toMillis(candidate.idleNanos(nanoTicker.getAsLong()));
-      boolean expired = idleMillis > settings.idleExpiryMillis();
-      if (!expired && (idleMillis <= settings.trustIdleMillis() || !candidate.isStale())) {
+      boolean expired = idleMillis > settings.idleExpiryMillis;
+      if (!expired && (idleMillis <= settings.trustIdleMillis || !candidate.isStale())) {
         return candidate;
       }
       candidate.close();
@@ -69,7 +69,7 @@ final class ConnectionPool {
     if (!free) {
       throw new TTransportException(
           TTransportException.NOT_OPEN,
-          "all " + settings.maxPerServer() + " connections to it are in use");
+          "all " + settings.maxPerServer + " connections to it are in use");
     }
     Deque<PooledConnection> waiting = idle.get(peer);
     PooledConnection candidate = waiting == null ? null : waiting.pollFirst();
@@ -82,7 +82,7 @@ final class ConnectionPool {
   private boolean isFree(InetSocketAddress peer) {
     Deque<PooledConnection> waiting = idle.get(peer);
     return waiting != null && !waiting.isEmpty()
-        || places.getOrDefault(peer, 0) < settings.maxPerServer();
+        || places.getOrDefault(peer, 0) < settings.maxPerServer;
   }
 
   /** Call this before opening a connection that replaces a broken one. It may exceed the limit. */
@@ -100,7 +100,7 @@ final class ConnectionPool {
     requireOpen();
     PooledConnection connection =
         new PooledConnection(
-            peer, connected, spoken, settings.maxCallBytes(), identity, nanoTicker, this::forget);
+            peer, connected, spoken, settings.maxCallBytes, identity, nanoTicker, this::forget);
     all.add(connection);
     return connection;
   }
@@ -118,9 +118,9 @@ final class ConnectionPool {
         waiting.addFirst(connection);
         notifyAll();
       }
-      long expiryNanos = TimeUnit.MILLISECONDS.toNanos(settings.idleExpiryMillis());
+      long expiryNanos = TimeUnit.MILLISECONDS.toNanos(settings.idleExpiryMillis);
       while (!waiting.isEmpty()
-          && (waiting.size() > settings.maxIdlePerServer()
+          && (waiting.size() > settings.maxIdlePerServer
               || waiting.peekLast().idleNanos(now) > expiryNanos)) {
         surplus.add(waiting.pollLast());
       }

@@ -5,11 +5,11 @@ package org.apache.zeppelin.clustering.rpc;
 public final class RpcClientSettings {
 
   private final int connectTimeoutMillis;
-  private final int maxPerServer;
-  private final int maxIdlePerServer;
-  private final int idleExpiryMillis;
-  private final int trustIdleMillis;
-  private final int maxCallBytes;
+  final int maxPerServer;
+  final int maxIdlePerServer;
+  final int idleExpiryMillis;
+  final int trustIdleMillis;
+  final int maxCallBytes;
 
   /**
    * @param connectTimeoutMillis timeout of a connect
@@ -41,25 +41,5 @@ public final class RpcClientSettings {
 
   public int connectTimeoutMillis() {
     return connectTimeoutMillis;
-  }
-
-  public int maxPerServer() {
-    return maxPerServer;
-  }
-
-  public int maxIdlePerServer() {
-    return maxIdlePerServer;
-  }
-
-  public int idleExpiryMillis() {
-    return idleExpiryMillis;
-  }
-
-  public int trustIdleMillis() {
-    return trustIdleMillis;
-  }
-
-  public int maxCallBytes() {
-    return maxCallBytes;
   }
 }

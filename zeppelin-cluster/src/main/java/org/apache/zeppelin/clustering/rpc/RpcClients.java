@@ -23,7 +23,7 @@ public final class RpcClients implements AutoCloseable {
   private static final long SEND_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final RpcClientSettings settings;
-  private final Dialler dialler;
+  private final RpcSockets sockets;
   private final ConnectionPool pool;
   private final ScheduledExecutorService checks =
       DaemonThreads.scheduler("cluster-rpc-client-checks");
@@ -33,8 +33,7 @@ public final class RpcClients implements AutoCloseable {
    */
   public RpcClients(RpcClientSettings settings, RpcSockets sockets, LongSupplier nanoTicker) {
     this.settings = Objects.requireNonNull(settings, "settings");
-    this.dialler =
-        new Dialler(Objects.requireNonNull(sockets, "sockets"), settings.connectTimeoutMillis());
+    this.sockets = Objects.requireNonNull(sockets, "sockets");
     Objects.requireNonNull(nanoTicker, "nanoTicker");
     this.pool = new ConnectionPool(settings, sockets.identity(), nanoTicker);
     // The timeout of a call applies to its answer. A request that cannot be sent would wait for
@@ -148,7 +147,7 @@ public final class RpcClients implements AutoCloseable {
     String host = peer.getHostString();
     boolean opened = false;
     try {
-      Dialler.Line line = dialler.dial(host, peer.getPort());
+      RpcSockets.Line line = sockets.dial(host, peer.getPort(), settings.connectTimeoutMillis());
       try {
         PooledConnection connection = pool.adopt(peer, line.connected, line.spoken);
         opened = true;

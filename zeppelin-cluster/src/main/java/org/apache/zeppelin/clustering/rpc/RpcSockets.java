@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.rpc;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -14,6 +16,17 @@ import org.apache.zeppelin.clustering.security.ClusterTls;
 
 /** Creates sockets for calls, with or without TLS. Thread safe. */
 public final class RpcSockets {
+
+  /** The TCP socket, and the socket for data: the same one, or TLS on top of it. */
+  static final class Line {
+    final Socket connected;
+    final Socket spoken;
+
+    Line(Socket connected, Socket spoken) {
+      this.connected = connected;
+      this.spoken = spoken;
+    }
+  }
 
   private final SocketFactory clients;
   private final Handshake handshake;
@@ -65,8 +78,24 @@ public final class RpcSockets {
     return identity;
   }
 
-  Socket unconnected() throws IOException {
-    return clients.createSocket();
+  /**
+   * Connects to the service port of another server and performs the handshake.
+   *
+   * @param timeoutMillis timeout of the connect, and of each read during the handshake
+   */
+  Line dial(String host, int port, int timeoutMillis) throws IOException {
+    Socket socket = clients.createSocket();
+    try {
+      InetSocketAddress resolved = new InetSocketAddress(host, port);
+      if (resolved.isUnresolved()) {
+        throw new UnknownHostException("host name " + host + " cannot be resolved");
+      }
+      socket.connect(resolved, timeoutMillis);
+      return new Line(socket, handshake.dialled(socket, host, port, timeoutMillis));
+    } catch (IOException | RuntimeException e) {
+      socket.close();
+      throw e;
+    }
   }
 
   Handshake handshake() {

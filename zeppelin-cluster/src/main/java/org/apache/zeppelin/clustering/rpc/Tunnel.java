@@ -13,14 +13,12 @@ import java.util.function.Consumer;
 public final class Tunnel implements Closeable {
 
   private final String carrier;
-  private final Socket connected;
-  private final Socket spoken;
+  private final RpcSockets.Line line;
   private final Consumer<Tunnel> onClose;
 
-  Tunnel(String carrier, Socket connected, Socket spoken, Consumer<Tunnel> onClose) {
+  Tunnel(String carrier, RpcSockets.Line line, Consumer<Tunnel> onClose) {
     this.carrier = carrier;
-    this.connected = connected;
-    this.spoken = spoken;
+    this.line = line;
     this.onClose = onClose;
   }
 
@@ -31,7 +29,7 @@ public final class Tunnel implements Closeable {
 
   /** The socket for data to and from the process. */
   public Socket socket() {
-    return spoken;
+    return line.spoken;
   }
 
   /** Any thread can close the tunnel. A blocked read then fails. */
@@ -40,7 +38,7 @@ public final class Tunnel implements Closeable {
     onClose.accept(this);
     // The TCP socket first: closing the TLS socket sends a message and would wait for a peer that
     // does not read it.
-    connected.close();
-    spoken.close();
+    line.connected.close();
+    line.spoken.close();
   }
 }

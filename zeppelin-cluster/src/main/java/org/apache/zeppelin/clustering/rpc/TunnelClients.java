@@ -12,7 +12,8 @@ public final class TunnelClients implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(TunnelClients.class);
 
-  private final Dialler dialler;
+  private final RpcSockets sockets;
+  private final int connectTimeoutMillis;
   private final int answerTimeoutMillis;
   private final Set<Tunnel> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
@@ -21,7 +22,8 @@ public final class TunnelClients implements AutoCloseable {
    * @param answerTimeoutMillis time for the other server to connect to the process
    */
   public TunnelClients(RpcSockets sockets, int connectTimeoutMillis, int answerTimeoutMillis) {
-    this.dialler = new Dialler(sockets, connectTimeoutMillis);
+    this.sockets = sockets;
+    this.connectTimeoutMillis = connectTimeoutMillis;
     this.answerTimeoutMillis = RpcLimits.positive("answerTimeoutMillis", answerTimeoutMillis);
   }
 
@@ -34,8 +36,8 @@ public final class TunnelClients implements AutoCloseable {
    */
   public Tunnel open(String carrier, String host, int port, TunnelRequest request)
       throws IOException {
-    Dialler.Line line = dialler.dial(host, port);
-    Tunnel tunnel = new Tunnel(carrier, line.connected, line.spoken, open::remove);
+    RpcSockets.Line line = sockets.dial(host, port, connectTimeoutMillis);
+    Tunnel tunnel = new Tunnel(carrier, line, open::remove);
     open.add(tunnel);
     try {
       KeepAlive.set(line.connected);
