@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,12 +15,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,7 +86,7 @@ final class IdentityGuard implements ServerInterceptor {
     return values.isEmpty() ? ClusterIdentity.NONE : ClusterIdentity.of(values.get(0));
   }
 
-  private boolean admits(String method, Message request) {
+  private Optional<String> refusal(String method, Message request) {
     // All requests of Ratis begin with this field.
     RaftRpcRequestProto header =
         (RaftRpcRequestProto) request.getField(request.getDescriptorForType().findFieldByNumber(1));
@@ -116,7 +115,9 @@ final class IdentityGuard implements ServerInterceptor {
           identity,
           own.get());
     }
-    return admitted;
+    return admitted
+        ? Optional.empty()
+        : Optional.of("The server has the data of another cluster, with the identity " + own.get());
   }
 
   /** False for the request of a client, which does not name its server. */
@@ -130,9 +131,11 @@ final class IdentityGuard implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return STATUS.equals(call.getMethodDescriptor().getBareMethodName())
+    String method = call.getMethodDescriptor().getBareMethodName();
+    return STATUS.equals(method)
         ? next.startCall(new Marked<>(call), headers)
-        : new Checked<>(call, next.startCall(call, headers));
+        : new CheckedRequests<>(
+            call, next.startCall(call, headers), request -> refusal(method, (Message) request));
   }
 
   private final class Marked<Q, A> extends SimpleForwardingServerCall<Q, A> {
@@ -145,39 +148,6 @@ final class IdentityGuard implements ServerInterceptor {
     public void sendMessage(A reply) {
       super.sendMessage(
           (A) markStatus((GroupInfoReplyProto) reply, own.reported(membership.belongs())));
-    }
-  }
-
-  private final class Checked<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, ?> call;
-    private boolean refused;
-
-    private Checked(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
-      super(listener);
-      this.call = call;
-    }
-
-    @Override
-    public void onMessage(Q message) {
-      if (refused) {
-        return;
-      }
-      refused = !admits(call.getMethodDescriptor().getBareMethodName(), (Message) message);
-      if (refused) {
-        call.close(
-            Status.FAILED_PRECONDITION.withDescription(
-                "The server has the data of another cluster, with the identity " + own.get()),
-            new Metadata());
-      } else {
-        super.onMessage(message);
-      }
-    }
-
-    @Override
-    public void onHalfClose() {
-      if (!refused) {
-        super.onHalfClose();
-      }
     }
   }
 }

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,8 +82,19 @@ final class VoteGuard implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     return REQUEST_VOTE.equals(call.getMethodDescriptor().getBareMethodName())
-        ? new Guarded<>(call, next.startCall(new Flushed<>(call), headers))
+        ? new CheckedRequests<>(call, next.startCall(new Flushed<>(call), headers), this::refusal)
         : next.startCall(call, headers);
+  }
+
+  private Optional<String> refusal(Object message) {
+    RequestVoteRequestProto request = (RequestVoteRequestProto) message;
+    if (mayVote(request)) {
+      return Optional.empty();
+    }
+    LOG.info(
+        "Vote refused, this server has no log yet candidate={}",
+        request.getServerRequest().getRequestorId().toStringUtf8());
+    return Optional.of("This server has no log yet");
   }
 
   private final class Flushed<Q, A> extends SimpleForwardingServerCall<Q, A> {
@@ -96,39 +106,6 @@ final class VoteGuard implements ServerInterceptor {
     public void sendMessage(A reply) {
       flush.run();
       super.sendMessage(reply);
-    }
-  }
-
-  private final class Guarded<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, ?> call;
-    private boolean refused;
-
-    private Guarded(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
-      super(listener);
-      this.call = call;
-    }
-
-    @Override
-    public void onMessage(Q message) {
-      RequestVoteRequestProto request = (RequestVoteRequestProto) message;
-      refused = !mayVote(request);
-      if (refused) {
-        LOG.info(
-            "Vote refused, this server has no log yet candidate={}",
-            request.getServerRequest().getRequestorId().toStringUtf8());
-        call.close(
-            Status.FAILED_PRECONDITION.withDescription("This server has no log yet"),
-            new Metadata());
-      } else {
-        super.onMessage(message);
-      }
-    }
-
-    @Override
-    public void onHalfClose() {
-      if (!refused) {
-        super.onHalfClose();
-      }
     }
   }
 }
