@@ -81,7 +81,7 @@ final class SimulatedServer implements AutoCloseable {
     rpc.start();
     metadataServer.start(leader);
     leader.start(metadata);
-    servers.reportProcesses(() -> alive);
+    servers.heartbeats().reportProcesses(() -> alive);
     metadata.watch(new Ear());
     servers.start();
   }

@@ -175,8 +175,8 @@ public final class InterpreterCluster implements AutoCloseable {
   public void start() {
     registered = metadata.watch(watch);
     removals = metadata.watch(removedNotes);
-    servers.reportProcesses(managed::alive);
-    servers.reportRuns(runs::counts);
+    servers.heartbeats().reportProcesses(managed::alive);
+    servers.heartbeats().reportRuns(runs::counts);
     checks.start(warm());
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 
 /**
  * Measures the use of the smallest CPU quota of this process's control groups. The JVM rounds a
@@ -24,17 +25,6 @@ final class CpuQuota {
   private long lastUsedNanos;
   private long lastNanos;
 
-  /** Thousandths of a core. */
-  static final class Use {
-    final long capacity;
-    final long used;
-
-    private Use(long capacity, long used) {
-      this.capacity = capacity;
-      this.used = used;
-    }
-  }
-
   /**
    * @param root the directory that contains {@code proc} and {@code sys}
    */
@@ -45,13 +35,13 @@ final class CpuQuota {
   }
 
   /**
-   * Returns the use since the last call, and 0 at the first.
+   * Returns a load without memory: the use since the last call, and 0 at the first.
    *
    * @param most the thousandths of a core that this process could use without a quota
    * @param nowNanos monotonic time
    * @return empty if no quota is within {@code most}, or if its use is not reported
    */
-  Optional<Use> sample(long most, long nowNanos) {
+  Optional<Load> sample(long most, long nowNanos) {
     Optional<Path> group = limits.keySet().stream().min(Comparator.comparingLong(this::quota));
     long capacity = group.map(this::quota).orElse(Long.MAX_VALUE);
     Optional<Long> usedNanos = capacity <= most ? usedNanos(group.get()) : Optional.empty();
@@ -64,7 +54,7 @@ final class CpuQuota {
     lastUsedNanos = usedNanos.get();
     lastNanos = nowNanos;
     long used = Math.max(0, Math.min(capacity, Math.round(cores * THOUSANDTHS)));
-    return Optional.of(new Use(capacity, used));
+    return Optional.of(new Load(capacity, used, 0, 0));
   }
 
   /** {@link Long#MAX_VALUE} if there is none. */

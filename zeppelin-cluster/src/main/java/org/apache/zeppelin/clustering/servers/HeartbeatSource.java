@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.servers;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates the heartbeats of this server. Used by one thread, except for the {@code report} methods.
  */
-final class HeartbeatSource {
+public final class HeartbeatSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSource.class);
 
@@ -53,24 +54,48 @@ final class HeartbeatSource {
     this.nanoTicker = nanoTicker;
   }
 
-  void reportProcesses(Supplier<List<ProcessLiveness>> source) {
-    processes.source = source;
+  /**
+   * Sets the source of the live processes that this server manages. Heartbeats send them to the
+   * leader.
+   *
+   * @param processes called from the heartbeat thread; must return quickly; if it throws an
+   *     exception, the last result is sent again
+   */
+  public void reportProcesses(Supplier<List<ProcessLiveness>> processes) {
+    this.processes.source = Objects.requireNonNull(processes, "processes");
   }
 
-  void reportAttached(Supplier<List<ProcessLiveness>> source) {
-    attached.source = source;
+  /**
+   * Sets the source of all processes that this server uses, including its own. See {@link
+   * #reportProcesses}.
+   */
+  public void reportAttached(Supplier<List<ProcessLiveness>> attached) {
+    this.attached.source = Objects.requireNonNull(attached, "attached");
   }
 
-  void reportRuns(Supplier<Map<String, Integer>> source) {
-    runs.source = source;
+  /**
+   * Sets the source of the number of paragraphs that this server is running, by interpreter group.
+   * See {@link #reportProcesses}.
+   */
+  public void reportRuns(Supplier<Map<String, Integer>> runs) {
+    this.runs.source = Objects.requireNonNull(runs, "runs");
   }
 
-  void reportNotReady(Supplier<Map<String, String>> source) {
-    notReady.source = source;
+  /**
+   * Sets the source of the interpreter settings for which this server cannot start a process: the
+   * reason, by id of the setting. See {@link #reportProcesses}.
+   */
+  public void reportNotReady(Supplier<Map<String, String>> reasons) {
+    this.notReady.source = Objects.requireNonNull(reasons, "reasons");
   }
 
-  void reportNotes(Supplier<NoteCopies> source) {
-    notes.source = () -> Optional.of(source.get());
+  /**
+   * Sets the source of the state of the notes on the disk of this server. See {@link
+   * #reportProcesses}.
+   */
+  public void reportNotes(Supplier<NoteCopies> notes) {
+    Objects.requireNonNull(notes, "notes");
+    this.notes.source = () -> Optional.of(notes.get());
   }
 
   DetailsSource details() {

@@ -56,7 +56,8 @@ public final class ResourceSampler implements Supplier<Load> {
     long used = Math.max(0, memory - available);
     return quota
         .sample(cpuCapacity, nanoTicker.getAsLong())
-        .map(use -> new Load(use.capacity, use.used, memory, used))
-        .orElseGet(() -> new Load(cpuCapacity, Math.round(lastCpu * cpuCapacity), memory, used));
+        .orElseGet(() -> new Load(cpuCapacity, Math.round(lastCpu * cpuCapacity), 0, 0))
+        .setMemoryCapacity(memory)
+        .setMemoryUsed(used);
   }
 }

@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -124,11 +123,7 @@ final class ServerSession implements AutoCloseable {
   }
 
   private void inLoop(Runnable task) {
-    try {
-      loop.execute(task);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Session loop has stopped", e);
-    }
+    DaemonThreads.offer(loop, task, "Session loop has stopped");
   }
 
   private void tick() {
@@ -161,10 +156,10 @@ final class ServerSession implements AutoCloseable {
           "Session lapsed, this server stops its work for the cluster server={} cause={}",
           identity.id(),
           problem.orElse("the leader does not answer"));
-      events.lapsed(session.get());
+      events.tell(listener -> listener.onLapsed(session.get()));
     } else {
       LOG.info("Session recovered server={}", identity.id());
-      events.recovered(session.get());
+      events.tell(listener -> listener.onRecovered(session.get()));
     }
   }
 
@@ -201,7 +196,7 @@ final class ServerSession implements AutoCloseable {
     historyTerm = NO_TERM;
     nextTryNanos = nanoTicker.getAsLong();
     LOG.info("Session opened server={} session={}", identity.id(), session);
-    events.opened(session);
+    events.tell(listener -> listener.onSessionOpened(session));
   }
 
   private void renew(String session, long sentNanos) {
@@ -269,8 +264,8 @@ final class ServerSession implements AutoCloseable {
     LOG.warn("Session lost session={} server={} reason={}", session, identity.id(), reason);
     problem = Optional.of("its session has ended: " + reason);
     mourning = true;
-    events.lost(
-        session,
+    events.tell(
+        listener -> listener.onSessionLost(session),
         () ->
             inLoop(
                 () -> {

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TimeZone;
@@ -18,8 +17,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
 import org.apache.zeppelin.clustering.servers.wire.Load;
-import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
-import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 
 /**
  * The session of this server, and information about all servers of the cluster.
@@ -197,47 +194,9 @@ public final class Servers implements AutoCloseable {
     return directory.loads();
   }
 
-  /**
-   * Sets the source of the live processes that this server manages. Heartbeats send them to the
-   * leader.
-   *
-   * @param processes called from the heartbeat thread; must return quickly; if it throws an
-   *     exception, the last result is sent again
-   */
-  public void reportProcesses(Supplier<List<ProcessLiveness>> processes) {
-    heartbeats.reportProcesses(Objects.requireNonNull(processes, "processes"));
-  }
-
-  /**
-   * Sets the source of all processes that this server uses, including its own. See {@link
-   * #reportProcesses}.
-   */
-  public void reportAttached(Supplier<List<ProcessLiveness>> attached) {
-    heartbeats.reportAttached(Objects.requireNonNull(attached, "attached"));
-  }
-
-  /**
-   * Sets the source of the number of paragraphs that this server is running, by interpreter group.
-   * See {@link #reportProcesses}.
-   */
-  public void reportRuns(Supplier<Map<String, Integer>> runs) {
-    heartbeats.reportRuns(Objects.requireNonNull(runs, "runs"));
-  }
-
-  /**
-   * Sets the source of the interpreter settings for which this server cannot start a process: the
-   * reason, by id of the setting. See {@link #reportProcesses}.
-   */
-  public void reportNotReady(Supplier<Map<String, String>> reasons) {
-    heartbeats.reportNotReady(Objects.requireNonNull(reasons, "reasons"));
-  }
-
-  /**
-   * Sets the source of the state of the notes on the disk of this server. See {@link
-   * #reportProcesses}.
-   */
-  public void reportNotes(Supplier<NoteCopies> notes) {
-    heartbeats.reportNotes(Objects.requireNonNull(notes, "notes"));
+  /** Takes the sources of what this server reports to the leader. */
+  public HeartbeatSource heartbeats() {
+    return heartbeats;
   }
 
   /** Sends data that only people read to the leader. */

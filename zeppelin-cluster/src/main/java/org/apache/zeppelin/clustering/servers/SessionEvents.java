@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -26,35 +25,21 @@ final class SessionEvents implements AutoCloseable {
     listeners.add(listener);
   }
 
-  void opened(String session) {
-    tell(listener -> listener.onSessionOpened(session), () -> {});
-  }
-
-  void lapsed(String session) {
-    tell(listener -> listener.onLapsed(session), () -> {});
-  }
-
-  void recovered(String session) {
-    tell(listener -> listener.onRecovered(session), () -> {});
+  void tell(Consumer<SessionListener> event) {
+    tell(event, () -> {});
   }
 
   /**
    * @param then runs after every listener has returned
    */
-  void lost(String session, Runnable then) {
-    tell(listener -> listener.onSessionLost(session), then);
-  }
-
-  private void tell(Consumer<SessionListener> event, Runnable then) {
-    try {
-      thread.execute(
-          () -> {
-            listeners.forEach(listener -> tell(listener, event));
-            then.run();
-          });
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Session events have stopped", e);
-    }
+  void tell(Consumer<SessionListener> event, Runnable then) {
+    DaemonThreads.offer(
+        thread,
+        () -> {
+          listeners.forEach(listener -> tell(listener, event));
+          then.run();
+        },
+        "Session events have stopped");
   }
 
   private static void tell(SessionListener listener, Consumer<SessionListener> event) {

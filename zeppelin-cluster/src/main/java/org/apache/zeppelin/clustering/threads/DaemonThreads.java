@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -116,6 +117,19 @@ public final class DaemonThreads {
         first,
         delay,
         unit);
+  }
+
+  /**
+   * Runs the task, unless the executor is shut down.
+   *
+   * @param dropped the line for the debug log in that case
+   */
+  public static void offer(Executor executor, Runnable task, String dropped) {
+    try {
+      executor.execute(task);
+    } catch (RejectedExecutionException e) {
+      LOG.debug(dropped, e);
+    }
   }
 
   /**

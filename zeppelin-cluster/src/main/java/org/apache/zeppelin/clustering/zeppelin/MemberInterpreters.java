@@ -206,8 +206,8 @@ final class MemberInterpreters implements AutoCloseable {
             local,
             configured.idle(),
             configured.interpreters().callTimeoutMillis()));
-    services.servers().reportAttached(inPlace::attached);
-    services.servers().reportNotReady(new SettingReadiness(manager)::notReady);
+    services.servers().heartbeats().reportAttached(inPlace::attached);
+    services.servers().heartbeats().reportNotReady(new SettingReadiness(manager)::notReady);
   }
 
   /** Whether the processes of this server keep running if it stops now. */

@@ -113,6 +113,7 @@ public class ServersTest {
       toClose.addAll(List.of(all.get(all.size() - 1), sessions));
     }
     all.get(0)
+        .heartbeats()
         .reportRuns(
             () -> {
               if (heartbeats.incrementAndGet() < 5) {
@@ -211,7 +212,8 @@ public class ServersTest {
   public void everyServerReturnsTheSameList() throws Exception {
     Servers a = join(A);
     Servers b = join(B);
-    a.reportProcesses(() -> List.of(new ProcessLiveness("md", 4), new ProcessLiveness("sh", 5)));
+    a.heartbeats()
+        .reportProcesses(() -> List.of(new ProcessLiveness("md", 4), new ProcessLiveness("sh", 5)));
     a.start();
     b.start();
     cluster.elect(B);
@@ -255,10 +257,11 @@ public class ServersTest {
   public void failingReportOfProcessesDoesNotStopTheHeartbeats() throws Exception {
     Servers a = join(A, PATIENT);
     cluster.elect(A);
-    a.reportProcesses(
-        () -> {
-          throw new IllegalStateException("broken");
-        });
+    a.heartbeats()
+        .reportProcesses(
+            () -> {
+              throw new IllegalStateException("broken");
+            });
     a.start();
     eventually(() -> a.session().isPresent());
     assertIsRenewed(a);

@@ -4,13 +4,10 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.LeaderAnswer;
 import org.apache.zeppelin.clustering.metadata.wire.LeaderQuery;
 import org.slf4j.Logger;
@@ -27,22 +24,13 @@ final class LeaderAnswers {
 
   private final Executor executor;
   private final LeaderRole role;
-  private final Function<LeaderQuery, CompletableFuture<Long>> confirm;
-  private final LongFunction<CompletableFuture<MetadataState>> applied;
+  private final Reads reads;
+  private final AppliedState applied;
 
-  /**
-   * @param confirm returns a log index that covers everything committed before the query; fails if
-   *     another server leads
-   * @param applied completes when this server has applied its log up to the index
-   */
-  LeaderAnswers(
-      Executor executor,
-      LeaderRole role,
-      Function<LeaderQuery, CompletableFuture<Long>> confirm,
-      LongFunction<CompletableFuture<MetadataState>> applied) {
+  LeaderAnswers(Executor executor, LeaderRole role, Reads reads, AppliedState applied) {
     this.executor = executor;
     this.role = role;
-    this.confirm = confirm;
+    this.reads = reads;
     this.applied = applied;
   }
 
@@ -65,15 +53,15 @@ final class LeaderAnswers {
   /** Never fails: if this server does not lead, the answer says so. */
   CompletableFuture<LeaderAnswer> answer(LeaderQuery query) {
     if (query.isReadIndex()) {
-      return confirm
-          .apply(query)
+      return reads
+          .confirm(query)
           .handle(
               (index, failure) ->
                   failure == null ? new LeaderAnswer().setReadIndex(index) : unconfirmed(failure));
     }
-    return confirm
-        .apply(query)
-        .thenCompose(index -> applied.apply(index).thenApply(state -> index))
+    return reads
+        .confirm(query)
+        .thenCompose(index -> applied.reached(index).thenApply(state -> index))
         .handleAsync(
             (index, failure) -> failure == null ? asked(query, index) : unconfirmed(failure),
             executor);

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -32,7 +31,6 @@ final class LeaderRequests {
   private final RaftChannels channels;
   private final RaftPeerId self;
   private final RaftNode local;
-  private final LongSupplier nanoTicker;
   private final AtomicLong calls = new AtomicLong();
 
   /** Creates a request with the id of the call. */
@@ -40,11 +38,10 @@ final class LeaderRequests {
     RaftClientRequest to(long id, RaftPeerId leader);
   }
 
-  LeaderRequests(RaftChannels channels, RaftPeerId self, RaftNode local, LongSupplier nanoTicker) {
+  LeaderRequests(RaftChannels channels, RaftPeerId self, RaftNode local) {
     this.channels = channels;
     this.self = self;
     this.local = local;
-    this.nanoTicker = nanoTicker;
   }
 
   /**
@@ -56,11 +53,11 @@ final class LeaderRequests {
    */
   void repeat(
       Membership members, String failure, BooleanSupplier done, Request request, long waitMillis) {
-    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     String last = "no leader is known";
     try (RaftClientRpc rpc = channels.client(members, ATTEMPT_MILLIS)) {
       while (!done.getAsBoolean()) {
-        if (end - nanoTicker.getAsLong() <= 0) {
+        if (end - System.nanoTime() <= 0) {
           throw new MetadataException(failure + ": " + last);
         }
         RaftPeerId leader = local.leader();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -44,11 +43,7 @@ final class LeaderRole {
 
   /** Triggers a check. Does not block. */
   void notice() {
-    try {
-      thread.execute(this::look);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, leader not checked", e);
-    }
+    DaemonThreads.offer(thread, this::look, "Closed, leader not checked");
   }
 
   boolean started() {

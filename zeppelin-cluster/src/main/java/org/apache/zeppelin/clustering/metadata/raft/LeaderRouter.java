@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,11 +118,8 @@ final class LeaderRouter {
 
   /** Called when the leader may have changed. Does not block. */
   void moved() {
-    try {
-      executor.execute(this::leaveFormerLeader);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, requests not sent to the new leader", e);
-    }
+    DaemonThreads.offer(
+        executor, this::leaveFormerLeader, "Closed, requests not sent to the new leader");
   }
 
   /**

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -28,13 +27,10 @@ final class MemberCalls implements ServerInterceptor {
   private static final long TELL_NANOS = 10_000_000_000L;
 
   private final Predicate<X509Certificate> admitted;
-  private final LongSupplier nanoTicker;
-  private final AtomicLong told;
+  private final AtomicLong told = new AtomicLong(System.nanoTime() - TELL_NANOS);
 
-  MemberCalls(Predicate<X509Certificate> admitted, LongSupplier nanoTicker) {
+  MemberCalls(Predicate<X509Certificate> admitted) {
     this.admitted = admitted;
-    this.nanoTicker = nanoTicker;
-    this.told = new AtomicLong(nanoTicker.getAsLong() - TELL_NANOS);
   }
 
   @Override
@@ -66,7 +62,7 @@ final class MemberCalls implements ServerInterceptor {
   }
 
   private void tell(String refusal, ServerCall<?, ?> call) {
-    long now = nanoTicker.getAsLong();
+    long now = System.nanoTime();
     long last = told.get();
     if (now - last >= TELL_NANOS && told.compareAndSet(last, now)) {
       LOG.warn(

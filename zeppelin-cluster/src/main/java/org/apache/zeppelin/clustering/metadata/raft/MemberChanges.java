@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -50,17 +49,14 @@ final class MemberChanges implements Members {
   MemberChanges(
       MetadataSettings settings,
       RaftChannels channels,
-      RaftGroupId group,
       CurrentMembers membership,
       RaftNode local,
       Predicate<String> present,
       PeerStatusClient statusClient,
-      Runnable confirm,
-      LongSupplier nanoTicker) {
+      Runnable confirm) {
     this.settings = settings;
-    this.requests =
-        new LeaderRequests(channels, RaftOptions.peerId(settings.serverId()), local, nanoTicker);
-    this.group = group;
+    this.requests = new LeaderRequests(channels, RaftOptions.peerId(settings.serverId()), local);
+    this.group = RaftOptions.groupId(settings.clusterName());
     this.membership = membership;
     this.local = local;
     this.present = present;

@@ -11,7 +11,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,7 +26,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -118,12 +116,7 @@ public final class MetadataServer implements AutoCloseable {
             this::received,
             node::connectAgain);
     Unavailability unavailability =
-        new Unavailability(
-            settings,
-            membership,
-            membershipMonitor::gone,
-            reachability::missing,
-            statusClient::conflict);
+        new Unavailability(settings, membership, membershipMonitor, reachability, statusClient);
     rpc = channels.client(membership.members());
     peers = new PeerClient(settings, membership, node::submit, rpc, this::identity);
     router =
@@ -148,19 +141,16 @@ public final class MetadataServer implements AutoCloseable {
             new FormatGate(appliedState, reads::current, settings.requestTimeoutMillis() / 2),
             reads,
             new LeaderClient(
-                router, reads, () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads)),
-            new OperationMetrics(System::nanoTime));
+                router, reads, () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads)));
     changes =
         new MemberChanges(
             settings,
             channels,
-            group,
             membership,
             node,
             server -> !reachability.missing().contains(server),
             statusClient,
-            () -> Blocking.await(metadata().commit(List.of())),
-            System::nanoTime);
+            () -> Blocking.await(metadata().commit(List.of())));
     invitations =
         new Invitations(node.directory(), statusClient, changes, settings.attemptTimeoutMillis());
     news =
@@ -215,7 +205,7 @@ public final class MetadataServer implements AutoCloseable {
       node.identity().begin(StartupDecision.identity(join, first));
     }
     role = new LeaderRole(duties, node::leadingTerm);
-    answers = new LeaderAnswers(answering, role, reads::confirm, appliedState::reached);
+    answers = new LeaderAnswers(answering, role, reads, appliedState);
     node.start(
         new ReplicatedMachine(
             settings.format(),
@@ -231,8 +221,7 @@ public final class MetadataServer implements AutoCloseable {
             admission::admits,
             new IdentityGuard(
                 node.identity(), membership, RaftOptions.groupId(settings.clusterName())),
-            new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote),
-            System::nanoTime));
+            new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote)));
     role.start();
     reachability.start();
     invitations.start();
@@ -303,11 +292,8 @@ public final class MetadataServer implements AutoCloseable {
       stuck = catchUp.stuck(System.nanoTime(), node.applied(), status);
     }
     if (stuck && membershipMonitor.gone().isEmpty()) {
-      try {
-        callbacks.execute(() -> changes.relieve(status));
-      } catch (RejectedExecutionException e) {
-        LOG.debug("Closed, no other leader requested", e);
-      }
+      DaemonThreads.offer(
+          callbacks, () -> changes.relieve(status), "Closed, no other leader requested");
     }
   }
 

@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -22,16 +21,12 @@ import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a request once to a given server of the cluster, whether it leads or not. A request to this
  * server does not use the network.
  */
 final class PeerClient {
-
-  private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
 
   private final CurrentMembers membership;
   private final RaftPeerId self;
@@ -131,18 +126,16 @@ final class PeerClient {
    */
   void reconnect(RaftPeerId target, Throwable cause) {
     if (!target.equals(self) && reconnecting.add(target)) {
-      try {
-        reconnects.execute(
-            () -> {
-              try {
-                rpc.handleException(target, cause, true);
-              } finally {
-                reconnecting.remove(target);
-              }
-            });
-      } catch (RejectedExecutionException e) {
-        LOG.debug("Closed, not reconnected", e);
-      }
+      DaemonThreads.offer(
+          reconnects,
+          () -> {
+            try {
+              rpc.handleException(target, cause, true);
+            } finally {
+              reconnecting.remove(target);
+            }
+          },
+          "Closed, not reconnected");
     }
   }
 

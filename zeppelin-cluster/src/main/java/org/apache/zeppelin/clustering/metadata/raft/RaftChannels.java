@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.client.RaftClientRpc;
@@ -62,32 +61,25 @@ final class RaftChannels {
    * @param admitted whether calls with a certificate are accepted
    * @param identity rejects the messages of other clusters
    * @param votes rejects requests for votes that this server must not give
-   * @param nanoTicker monotonic nanoseconds
    */
-  Parameters serving(
-      Predicate<X509Certificate> admitted,
-      IdentityGuard identity,
-      VoteGuard votes,
-      LongSupplier nanoTicker) {
+  Parameters serving(Predicate<X509Certificate> admitted, IdentityGuard identity, VoteGuard votes) {
     Parameters parameters = new Parameters();
     tls.ifPresent(t -> AppendersRpc.encrypt(parameters, outgoing(t)));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) ->
-            customize(builder.intercept(votes).intercept(identity), admitted, nanoTicker));
+        (builder, types) -> customize(builder.intercept(votes).intercept(identity), admitted));
     return parameters;
   }
 
   /** For a server that is no member yet. It accepts every certificate of a trusted authority. */
   NettyServerBuilder open(InetSocketAddress address) {
-    return customize(NettyServerBuilder.forAddress(address), peer -> true, System::nanoTime);
+    return customize(NettyServerBuilder.forAddress(address), peer -> true);
   }
 
   private NettyServerBuilder customize(
-      NettyServerBuilder builder, Predicate<X509Certificate> admitted, LongSupplier nanoTicker) {
+      NettyServerBuilder builder, Predicate<X509Certificate> admitted) {
     builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-    tls.ifPresent(
-        t -> builder.sslContext(incoming(t)).intercept(new MemberCalls(admitted, nanoTicker)));
+    tls.ifPresent(t -> builder.sslContext(incoming(t)).intercept(new MemberCalls(admitted)));
     return builder;
   }
 

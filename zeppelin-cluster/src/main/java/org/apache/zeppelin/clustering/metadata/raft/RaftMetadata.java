@@ -34,7 +34,7 @@ public final class RaftMetadata implements Metadata {
   private final FormatGate gate;
   private final Reads reads;
   private final LeaderClient leaderQuestions;
-  private final OperationMetrics commits;
+  private final OperationMetrics commits = new OperationMetrics(System::nanoTime);
 
   RaftMetadata(
       String serverId,
@@ -44,8 +44,7 @@ public final class RaftMetadata implements Metadata {
       Writes writes,
       FormatGate gate,
       Reads reads,
-      LeaderClient leaderQuestions,
-      OperationMetrics commits) {
+      LeaderClient leaderQuestions) {
     this.serverId = serverId;
     this.status = status;
     this.unavailability = unavailability;
@@ -54,7 +53,6 @@ public final class RaftMetadata implements Metadata {
     this.gate = gate;
     this.reads = reads;
     this.leaderQuestions = leaderQuestions;
-    this.commits = commits;
   }
 
   @Override

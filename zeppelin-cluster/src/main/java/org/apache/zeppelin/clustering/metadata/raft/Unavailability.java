@@ -2,9 +2,6 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
@@ -15,31 +12,26 @@ final class Unavailability {
 
   private final MetadataSettings settings;
   private final CurrentMembers membership;
-  private final Supplier<Optional<String>> gone;
-  private final Supplier<List<String>> missing;
-  private final Function<String, Optional<String>> conflict;
+  private final MembershipMonitor monitor;
+  private final Reachability reachability;
+  private final PeerStatusClient statusClient;
 
-  /**
-   * @param gone why this server is no longer a member; empty while it is one
-   * @param missing the servers that do not answer
-   * @param conflict says what to do about a server that has the data of another cluster
-   */
   Unavailability(
       MetadataSettings settings,
       CurrentMembers membership,
-      Supplier<Optional<String>> gone,
-      Supplier<List<String>> missing,
-      Function<String, Optional<String>> conflict) {
-    this.conflict = conflict;
+      MembershipMonitor monitor,
+      Reachability reachability,
+      PeerStatusClient statusClient) {
     this.settings = settings;
     this.membership = membership;
-    this.gone = gone;
-    this.missing = missing;
+    this.monitor = monitor;
+    this.reachability = reachability;
+    this.statusClient = statusClient;
   }
 
   /** True if this server is no longer a member, so that a retry does not help. */
   boolean permanent() {
-    return gone.get().isPresent();
+    return monitor.gone().isPresent();
   }
 
   /**
@@ -48,14 +40,14 @@ final class Unavailability {
    * @param last the last error of the request, for people
    */
   MetadataUnavailableException exception(String last, Throwable cause) {
-    List<String> absent = missing.get();
+    List<String> absent = reachability.missing();
     Membership members = membership.members();
     List<String> silent =
         members.voters().stream().filter(absent::contains).collect(Collectors.toList());
     int there = members.voters().size() - silent.size();
     String message;
-    if (gone.get().isPresent()) {
-      message = gone.get().get();
+    if (monitor.gone().isPresent()) {
+      message = monitor.gone().get();
     } else if (!silent.isEmpty() && there < members.majority()) {
       message =
           silent.size() == 1
@@ -63,7 +55,7 @@ final class Unavailability {
               : "no majority: servers " + String.join(", ", silent) + " do not answer";
       message +=
           silent.stream()
-              .flatMap(server -> conflict.apply(server).stream())
+              .flatMap(server -> statusClient.conflict(server).stream())
               .findFirst()
               .map(reason -> ". " + reason)
               .orElse("");

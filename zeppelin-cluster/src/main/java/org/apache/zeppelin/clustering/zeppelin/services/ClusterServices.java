@@ -155,7 +155,7 @@ public final class ClusterServices {
     storage.ifPresent(
         own -> {
           service.serve(own.rpc());
-          servers.reportNotes(own::state);
+          servers.heartbeats().reportNotes(own::state);
         });
   }
 
