@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -36,28 +37,15 @@ public final class ClusterApi {
 
   private final Metadata metadata;
   private final Servers servers;
-  private final Readers readers;
+  private final Permitted readers;
 
   /**
    * @param readers selects the notes that a user may read
    */
-  public ClusterApi(Metadata metadata, Servers servers, Readers readers) {
+  public ClusterApi(Metadata metadata, Servers servers, Permitted readers) {
     this.metadata = metadata;
     this.servers = servers;
     this.readers = readers;
-  }
-
-  /** Selects the notes that a user may read. */
-  @FunctionalInterface
-  public interface Readers {
-
-    /**
-     * Returns the notes that the user may read.
-     *
-     * @param names the user's name and roles
-     * @throws IOException if this server cannot read the permissions
-     */
-    Collection<String> readable(Collection<String> noteIds, Set<String> names) throws IOException;
   }
 
   /**
@@ -70,7 +58,7 @@ public final class ClusterApi {
       names.add(user.name());
       Map<String, NoteJson> notes =
           notes().stream().collect(Collectors.toMap(note -> note.id, NoteJson::withoutOwner));
-      notes.keySet().retainAll(readers.readable(List.copyOf(notes.keySet()), names));
+      notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
       return Optional.of(List.copyOf(notes.values()));
     }
     return Optional.of(processes(entry -> entry.getUserName().equals(user.name())));
@@ -149,12 +137,12 @@ public final class ClusterApi {
 
   // For the cluster page of Zeppelin's old cluster mode.
 
-  private List<NodeJson> nodes() {
+  private List<JsonObject> nodes() {
     List<ProcessJson> processes = processes();
     return servers().stream().map(s -> node(s, processes)).collect(Collectors.toList());
   }
 
-  private static NodeJson node(ServerJson server, List<ProcessJson> processes) {
+  private static JsonObject node(ServerJson server, List<ProcessJson> processes) {
     return NodeJson.of(
         server,
         ratio(server.cpuUsed / THOUSAND, server.cpuCapacity / THOUSAND, ""),
@@ -172,7 +160,7 @@ public final class ClusterApi {
   }
 
   /** The page sends "all" as the group id when a user clicks a server. */
-  private List<NodeJson> node(String nodeName, String interpreterGroupId) {
+  private List<JsonObject> node(String nodeName, String interpreterGroupId) {
     return processes().stream()
         .filter(process -> process.server.equals(nodeName))
         .filter(

@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.web;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zeppelin.clustering.web.HealthInput.Disk;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Server;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
@@ -28,14 +28,15 @@ final class DiskHealth {
     return statements;
   }
 
-  private static boolean isLittle(Disk disk) {
-    return disk.free < LITTLE_BYTES && disk.free < disk.capacity / LITTLE_PART;
+  private static boolean isLittle(ServerDetails disk) {
+    return disk.getDiskFree() < LITTLE_BYTES
+        && disk.getDiskFree() < disk.getDiskCapacity() / LITTLE_PART;
   }
 
-  private static Statement little(String server, Disk disk) {
+  private static Statement little(String server, ServerDetails disk) {
     return Statement.of(
         Level.WARNING,
-        server + " has little free disk space: " + Words.size(disk.free) + ".",
+        server + " has little free disk space: " + Words.size(disk.getDiskFree()) + ".",
         "When the disk is full, " + server + " cannot save changes any more.",
         "Delete files on " + server + " that nobody needs, or use a larger disk.");
   }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 
 /** Everything on which the sentences of {@link Health} depend. Immutable. */
 final class HealthInput {
@@ -35,55 +36,27 @@ final class HealthInput {
     final boolean answers;
     final Optional<Drain> drain;
     final Optional<NoteCopies> notes;
-    final Optional<Disk> disk;
 
-    private Server(
+    /** Has the size and the free space of the disk with the metadata. */
+    final Optional<ServerDetails> disk;
+
+    /**
+     * @param votes false for a member that only follows the log
+     * @param notes the state of the notes on the disk of the server
+     */
+    Server(
         String name,
         boolean votes,
         boolean answers,
         Optional<Drain> drain,
         Optional<NoteCopies> notes,
-        Optional<Disk> disk) {
+        Optional<ServerDetails> disk) {
       this.name = name;
       this.votes = votes;
       this.answers = answers;
       this.drain = drain;
       this.notes = notes;
       this.disk = disk;
-    }
-
-    /**
-     * @param votes false for a member that only follows the log
-     */
-    Server(String name, boolean votes, boolean answers) {
-      this(name, votes, answers, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    Server with(Drain present) {
-      return new Server(name, votes, answers, Optional.of(present), notes, disk);
-    }
-
-    /** Adds the state of the notes on the disk of the server. */
-    Server with(NoteCopies copies) {
-      return new Server(name, votes, answers, drain, Optional.of(copies), disk);
-    }
-
-    Server with(Disk present) {
-      return new Server(name, votes, answers, drain, notes, Optional.of(present));
-    }
-  }
-
-  /** The disk with the metadata of a server. Immutable. */
-  static final class Disk {
-    final long free;
-    final long capacity;
-
-    /**
-     * @param free bytes, like the other
-     */
-    Disk(long free, long capacity) {
-      this.free = free;
-      this.capacity = capacity;
     }
   }
 

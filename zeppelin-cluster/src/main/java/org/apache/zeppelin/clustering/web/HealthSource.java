@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
@@ -42,14 +43,16 @@ final class HealthSource {
         status.servers().stream()
             .filter(server -> members.contains(server.id()))
             .map(
-                server -> {
-                  HealthInput.Server known =
-                      new HealthInput.Server(
-                          names.get(server.id()),
-                          members.votes(server.id()),
-                          answers(server, status.majority(), unreachable));
-                  return with(known, server, work, status, drainWaitMillis, nowMillis);
-                })
+                server ->
+                    new HealthInput.Server(
+                        names.get(server.id()),
+                        members.votes(server.id()),
+                        answers(server, status.majority(), unreachable),
+                        server
+                            .drain()
+                            .map(any -> drain(server, work, status, drainWaitMillis, nowMillis)),
+                        server.load().map(Load::getNotes),
+                        disk(server, status)))
             .collect(Collectors.toList());
     return new HealthInput(names.get(self), servers, status.majority(), status.age());
   }
@@ -59,39 +62,26 @@ final class HealthSource {
     return majority ? server.state() != ServerState.OFFLINE : !unreachable.contains(server.id());
   }
 
-  private static HealthInput.Server with(
-      HealthInput.Server known,
+  private static Optional<ServerDetails> disk(ServerView server, ClusterStatus status) {
+    return status.loads().stream()
+        .filter(load -> load.getServer().equals(server.id()) && load.isSetDetails())
+        .map(ServerLoad::getDetails)
+        .filter(ServerDetails::isSetDiskFree)
+        .findFirst();
+  }
+
+  private static HealthInput.Drain drain(
       ServerView server,
       RemainingWork work,
       ClusterStatus status,
-      long drainWaitMillis,
+      long waitMillis,
       long nowMillis) {
-    HealthInput.Server result = known;
-    if (server.load().isPresent() && server.load().get().isSetNotes()) {
-      result = result.with(server.load().get().getNotes());
-    }
-    Optional<ServerDetails> details =
-        status.loads().stream()
-            .filter(load -> load.getServer().equals(server.id()) && load.isSetDetails())
-            .map(ServerLoad::getDetails)
-            .filter(ServerDetails::isSetDiskFree)
-            .findFirst();
-    if (details.isPresent()) {
-      result =
-          result.with(
-              new HealthInput.Disk(details.get().getDiskFree(), details.get().getDiskCapacity()));
-    }
-    if (server.drain().isPresent()) {
-      long began =
-          status.metadata().read(Keys.server(server.id()), Entry::getModifiedMillis).orElse(0L);
-      result =
-          result.with(
-              new HealthInput.Drain(
-                  work.notes(server.id()),
-                  work.processes(server.id()),
-                  server.runs(),
-                  Duration.ofMillis(began + drainWaitMillis - nowMillis)));
-    }
-    return result;
+    long began =
+        status.metadata().read(Keys.server(server.id()), Entry::getModifiedMillis).orElse(0L);
+    return new HealthInput.Drain(
+        work.notes(server.id()),
+        work.processes(server.id()),
+        server.runs(),
+        Duration.ofMillis(began + waitMillis - nowMillis));
   }
 }

@@ -65,20 +65,6 @@ public final class RunRequests {
   private final Function<String, Optional<String>> paths;
   private final Function<String, Optional<String>> ids;
 
-  /** Selects the notes to which a user has a right. */
-  @FunctionalInterface
-  public interface Permitted {
-
-    /**
-     * Also brings this server's copy of the metadata up to date.
-     *
-     * @param names the user's name and roles
-     * @throws IOException if this server cannot read the permissions
-     */
-    Collection<String> notes(Right right, Collection<String> noteIds, Set<String> names)
-        throws IOException;
-  }
-
   /**
    * @param runs waits until this server has joined the cluster
    * @param paths returns the path of a note; must not block
@@ -177,7 +163,7 @@ public final class RunRequests {
 
     /** Call this before runs are read, so that no server shows an older state than another. */
     private Set<String> allowed(Right right, Collection<String> noteIds) throws IOException {
-      return new HashSet<>(permitted.notes(right, noteIds, names));
+      return new HashSet<>(permitted.allowed(right, noteIds, names));
     }
 
     private boolean sees(String noteId) {

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
@@ -43,7 +44,7 @@ public final class StatusApi {
   private final InstallHealth install = new InstallHealth();
   private final Metadata metadata;
   private final Servers servers;
-  private final ClusterApi.Readers readers;
+  private final Permitted readers;
   private final Function<String, Optional<String>> paths;
   private final Optional<OwnStorage> storage;
   private final Timeline timeline;
@@ -67,7 +68,7 @@ public final class StatusApi {
   public StatusApi(
       Metadata metadata,
       Servers servers,
-      ClusterApi.Readers readers,
+      Permitted readers,
       Function<String, Optional<String>> paths,
       Optional<OwnStorage> storage,
       Timeline timeline,
@@ -151,7 +152,7 @@ public final class StatusApi {
     MetadataStatus raft = metadata.status();
     Set<String> unreachable = Set.copyOf(raft.missing());
     long now = wallMillis.getAsLong();
-    Viewer viewer = viewer(asker, admin, status);
+    StatusLists lists = new StatusLists(status, viewer(asker, admin, status));
 
     JsonObject body = new JsonObject();
     body.addProperty("user", asker.name());
@@ -185,12 +186,12 @@ public final class StatusApi {
     if (admin) {
       body.addProperty("server", servers.id());
       body.add("servers", StatusServers.of(status, raft.members(), unreachable, timeline, now));
-      body.add("unused", StatusProcesses.unused(status));
+      body.add("unused", lists.unused());
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
-    body.add("processes", StatusProcesses.of(status, viewer));
-    body.add("waiting", StatusWaiting.of(status, viewer));
-    body.add("notes", StatusNotes.of(status, viewer, paths));
+    body.add("processes", lists.processes());
+    body.add("waiting", lists.waiting());
+    body.add("notes", lists.notes(paths));
     notices.current().ifPresent(notice -> body.add("notice", GSON.toJsonTree(notice)));
     return body;
   }
@@ -228,7 +229,7 @@ public final class StatusApi {
       return KnownReaders.readable(status.metadata(), noteIds, names);
     }
     try {
-      return readers.readable(noteIds, names);
+      return readers.allowed(Right.READ, noteIds, names);
     } catch (IOException e) {
       // The majority was lost in this moment. The next answer has the last known state.
       return List.of();

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -123,10 +122,7 @@ final class Gateways implements AutoCloseable {
     this.rest =
         new RestGateway(
             new RestAnswers(
-                new ClusterApi(
-                    services.metadata(),
-                    services.servers(),
-                    (noteIds, names) -> rights.allowed(Right.READ, noteIds, names)),
+                new ClusterApi(services.metadata(), services.servers(), rights::allowed),
                 new ClusterActions(
                     services.servers(),
                     services.memberControl(),
@@ -144,7 +140,7 @@ final class Gateways implements AutoCloseable {
                 new StatusApi(
                     services.metadata(),
                     services.servers(),
-                    (noteIds, names) -> rights.allowed(Right.READ, noteIds, names),
+                    rights::allowed,
                     this::path,
                     services.storage(),
                     services.timeline(),

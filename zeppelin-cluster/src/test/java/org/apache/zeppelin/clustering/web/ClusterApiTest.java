@@ -41,7 +41,7 @@ public class ClusterApiTest {
             Optional.of(new ServerLoad("a:1", 1, load, List.of())),
             true);
     when(servers.list()).thenReturn(List.of(view));
-    ClusterApi api = new ClusterApi(metadata, servers, (noteIds, names) -> noteIds);
+    ClusterApi api = new ClusterApi(metadata, servers, (right, noteIds, names) -> noteIds);
     Gson gson = new Gson();
     return gson.toJsonTree(api.answer("servers").orElseThrow())
         .getAsJsonArray()

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
 import org.apache.zeppelin.clustering.web.HealthInput.Server;
 import org.junit.Test;
@@ -18,12 +19,35 @@ public class HealthTest {
 
   private static final Duration SEVEN_MINUTES = Duration.ofSeconds(7 * 60 + 20);
 
+  private static Server server(String name, boolean votes, boolean answers) {
+    return new Server(name, votes, answers, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  private static Server draining(int number, Drain drain) {
+    return new Server(
+        "host" + number, true, true, Optional.of(drain), Optional.empty(), Optional.empty());
+  }
+
+  private static Server withNotes(int number, NoteCopies notes) {
+    return new Server(
+        "host" + number, true, true, Optional.empty(), Optional.of(notes), Optional.empty());
+  }
+
+  private static Server withDisk(int number, ServerDetails disk) {
+    return new Server(
+        "host" + number, true, true, Optional.empty(), Optional.empty(), Optional.of(disk));
+  }
+
+  private static ServerDetails disk(long free, long capacity) {
+    return new ServerDetails().setDiskFree(free).setDiskCapacity(capacity);
+  }
+
   private static Server up(int number) {
-    return new Server("host" + number, true, true);
+    return server("host" + number, true, true);
   }
 
   private static Server down(int number) {
-    return new Server("host" + number, true, false);
+    return server("host" + number, true, false);
   }
 
   private static List<Statement> health(Server... servers) {
@@ -86,7 +110,7 @@ public class HealthTest {
 
   @Test
   public void aDrainNamesWhatIsLeftAndItsTimeLimit() {
-    Server host2 = up(2).with(new Drain(1, 1, 1, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(1, 1, 1, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -97,7 +121,7 @@ public class HealthTest {
 
   @Test
   public void aDrainWithoutRunsWaitsForNoParagraph() {
-    Server host2 = up(2).with(new Drain(0, 2, 0, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(0, 2, 0, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -107,7 +131,7 @@ public class HealthTest {
 
   @Test
   public void aDrainAfterItsTimeLimitAlsoMovesWhatIsInUse() {
-    Server host2 = up(2).with(new Drain(3, 0, 2, Duration.ofSeconds(-1)));
+    Server host2 = draining(2, new Drain(3, 0, 2, Duration.ofSeconds(-1)));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -118,7 +142,7 @@ public class HealthTest {
 
   @Test
   public void anEmptyServerCanBeStopped() {
-    Server host2 = up(2).with(new Drain(0, 0, 0, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -147,7 +171,7 @@ public class HealthTest {
   @Test
   public void theFailureOfAServerWithoutAVoteStopsNobody() {
     assertStatement(
-        health(up(1), up(2), up(3), new Server("host4", false, false)).get(0),
+        health(up(1), up(2), up(3), server("host4", false, false)).get(0),
         "warning",
         "host4 does not answer.",
         "Work goes on with host1, host2 and host3. If another server with a vote fails, work still"
@@ -175,7 +199,7 @@ public class HealthTest {
   public void onlyServersWithAVoteCountForTheMajority() {
     assertEquals(
         "Nothing can be saved: 2 of 3 servers with a vote do not answer.",
-        cutOff(up(1), down(2), down(3), new Server("host4", false, true)).title);
+        cutOff(up(1), down(2), down(3), server("host4", false, true)).title);
   }
 
   @Test
@@ -194,8 +218,8 @@ public class HealthTest {
 
   @Test
   public void theMostUrgentStatementComesFirst() {
-    Server host1 = up(1).with(new Drain(1, 0, 0, SEVEN_MINUTES));
-    Server host3 = up(3).with(new NoteCopies(true, 0, 2, 0));
+    Server host1 = draining(1, new Drain(1, 0, 0, SEVEN_MINUTES));
+    Server host3 = withNotes(3, new NoteCopies(true, 0, 2, 0));
     assertEquals(
         List.of("error", "warning", "info"),
         health(host1, down(2), host3, up(4), up(5)).stream()
@@ -208,33 +232,31 @@ public class HealthTest {
     NoteCopies none = new NoteCopies(false, 0, 0, 0);
     assertEquals(
         "Notes cannot be used yet: the new cluster waits for host3.",
-        health(up(1).with(none), up(2).with(none), down(3)).get(0).title);
-    assertEquals("warning", health(up(1).with(none), up(2).with(none)).get(0).level);
+        health(withNotes(1, none), withNotes(2, none), down(3)).get(0).title);
+    assertEquals("warning", health(withNotes(1, none), withNotes(2, none)).get(0).level);
     NoteCopies imported = new NoteCopies(true, 0, 0, 0).setNotesToImport(0);
     assertEquals(
         "host3 does not answer.",
-        health(up(1).with(imported), up(2).with(none), down(3)).get(0).title);
+        health(withNotes(1, imported), withNotes(2, none), down(3)).get(0).title);
   }
 
   @Test
   public void completeNotesOnAllDisksAreNotMentioned() {
     NoteCopies complete = new NoteCopies(true, 0, 0, 0).setNotesToImport(0);
-    assertEquals("ok", health(up(1).with(complete), up(2).with(complete)).get(0).level);
+    assertEquals("ok", health(withNotes(1, complete), withNotes(2, complete)).get(0).level);
   }
 
   @Test
   public void onlyADiskWithLittleSpaceIsMentioned() {
     long gigabyte = 1L << 30;
     assertStatement(
-        health(up(1), up(2).with(new HealthInput.Disk(18 * gigabyte / 10, 50 * gigabyte))).get(0),
+        health(up(1), withDisk(2, disk(18 * gigabyte / 10, 50 * gigabyte))).get(0),
         "warning",
         "host2 has little free disk space: 1.8 GB.",
         "When the disk is full, host2 cannot save changes any more.");
-    for (HealthInput.Disk enough :
-        List.of(
-            new HealthInput.Disk(2 * gigabyte, 10 * gigabyte),
-            new HealthInput.Disk(6 * gigabyte, 500 * gigabyte))) {
-      assertEquals("ok", health(up(1).with(enough)).get(0).level);
+    for (ServerDetails enough :
+        List.of(disk(2 * gigabyte, 10 * gigabyte), disk(6 * gigabyte, 500 * gigabyte))) {
+      assertEquals("ok", health(withDisk(1, enough)).get(0).level);
     }
   }
 
@@ -243,12 +265,14 @@ public class HealthTest {
     String effect =
         "Users do not notice this. Wait until host2 has all notes before you stop another server.";
     assertStatement(
-        health(up(1), up(2).with(new NoteCopies(false, 5, 0, 0).setNotesToImport(0)), up(3)).get(0),
+        health(up(1), withNotes(2, new NoteCopies(false, 5, 0, 0).setNotesToImport(0)), up(3))
+            .get(0),
         "info",
         "host2 copies missing parts of 5 notes.",
         effect);
     assertStatement(
-        health(up(1), up(2).with(new NoteCopies(false, 0, 0, 0).setNotesToImport(0)), up(3)).get(0),
+        health(up(1), withNotes(2, new NoteCopies(false, 0, 0, 0).setNotesToImport(0)), up(3))
+            .get(0),
         "info",
         "host2 compares its notes with those of the other servers.",
         effect);
@@ -257,7 +281,7 @@ public class HealthTest {
   @Test
   public void lostNotesAreCountedOnceAlthoughEachServerReportsThem() {
     NoteCopies lost = new NoteCopies(true, 0, 1, 0);
-    List<Statement> health = health(up(1).with(lost), up(2).with(lost), up(3).with(lost));
+    List<Statement> health = health(withNotes(1, lost), withNotes(2, lost), withNotes(3, lost));
     assertEquals(1, health.size());
     assertStatement(
         health.get(0),
@@ -270,9 +294,9 @@ public class HealthTest {
   public void aRunningImportNamesWhatIsLeftOfAllServers() {
     assertStatement(
         health(
-                up(1).with(new NoteCopies(true, 0, 0, 0).setNotesToImport(8)),
-                up(2).with(new NoteCopies(true, 0, 0, 0).setNotesToImport(4)),
-                up(3).with(new NoteCopies(true, 0, 0, 0).setNotesToImport(0)))
+                withNotes(1, new NoteCopies(true, 0, 0, 0).setNotesToImport(8)),
+                withNotes(2, new NoteCopies(true, 0, 0, 0).setNotesToImport(4)),
+                withNotes(3, new NoteCopies(true, 0, 0, 0).setNotesToImport(0)))
             .get(0),
         "info",
         "Notes are being imported: 12 left on host1 and host2.",

@@ -46,13 +46,13 @@ public class StatusApiTest {
   private final Servers servers = mock(Servers.class);
   private final Notices notices = new Notices(SERVERS.get(0), null, null, 0, () -> NOW);
   private final AtomicBoolean loggedIn = new AtomicBoolean(true);
-  private ClusterApi.Readers readers = (noteIds, names) -> List.of("n1");
+  private Permitted readers = (right, noteIds, names) -> List.of("n1");
 
   private final StatusApi api =
       new StatusApi(
           metadata,
           servers,
-          (noteIds, names) -> readers.readable(noteIds, names),
+          (right, noteIds, names) -> readers.allowed(right, noteIds, names),
           id -> Optional.of("/team/" + id),
           Optional.empty(),
           timeline,
@@ -189,7 +189,7 @@ public class StatusApiTest {
   @Test
   public void withoutAMajorityAUserSeesTheLastKnownStateWithoutSteps() {
     readers =
-        (noteIds, names) -> {
+        (right, noteIds, names) -> {
           throw new IOException("no majority");
         };
     status(false, List.of(SERVERS.get(1)));

@@ -5,11 +5,15 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -17,44 +21,53 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.wire.NoteDetails;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.apache.zeppelin.clustering.servers.wire.StartObstacle;
+import org.apache.zeppelin.clustering.servers.wire.WaitingStart;
 
-/** The processes in the answer to {@code GET /api/cluster/status}. Pure functions. */
-final class StatusProcesses {
+/** The processes, waiting starts and notes in the answer to {@code GET /api/cluster/status}. */
+final class StatusLists {
 
   private static final Gson GSON = new Gson();
+  private static final NoteDetails UNUSED = new NoteDetails(0, 0);
 
   /** Fields that name servers and machines. */
   private static final List<String> ADDRESSES =
       List.of("server", "host", "port", "pid", "attached");
 
-  private StatusProcesses() {}
+  private final ClusterStatus status;
+  private final Viewer viewer;
 
   /**
    * @param viewer selects the processes and notes that the user may see
    */
-  static JsonArray of(ClusterStatus status, Viewer viewer) {
+  StatusLists(ClusterStatus status, Viewer viewer) {
+    this.status = status;
+    this.viewer = viewer;
+  }
+
+  JsonArray processes() {
     JsonArray all = new JsonArray();
     for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
       ProcessEntry process = entry.getValue().getProcess();
       if (viewer.sees(process.getUserName())) {
-        all.add(json(status, entry, process, viewer));
+        all.add(json(entry, process));
       }
     }
     return all;
   }
 
-  private static JsonObject json(
-      ClusterStatus status, Entry entry, ProcessEntry process, Viewer viewer) {
+  private JsonObject json(Entry entry, ProcessEntry process) {
     JsonObject json = GSON.toJsonTree(new ProcessJson(entry, status.loads())).getAsJsonObject();
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
-    json.addProperty("runs", runs(status.loads(), process.getInterpreterGroupId()));
-    ProcessDetails details = details(status.loads(), process);
+    json.addProperty("runs", runs(process.getInterpreterGroupId()));
+    ProcessDetails details = details(process);
     // The note that started the process is known before its manager reports.
     Set<String> notes = new LinkedHashSet<>();
     if (details.isSetNoteIds()) {
@@ -72,7 +85,7 @@ final class StatusProcesses {
       json.addProperty("memoryUsed", details.getMemoryUsed());
     }
     json.addProperty("warm", WarmProcesses.isUnused(status.metadata(), entry));
-    if (isIdle(status, process, details)) {
+    if (isIdle(process, details)) {
       json.addProperty("idleSeconds", TimeUnit.MILLISECONDS.toSeconds(details.getIdleMillis()));
       json.addProperty("evictable", details.isEvictable());
       if (details.isSetStopMillis()) {
@@ -83,23 +96,22 @@ final class StatusProcesses {
   }
 
   /** The runs are newer than the details. */
-  private static boolean isIdle(
-      ClusterStatus status, ProcessEntry process, ProcessDetails details) {
+  private boolean isIdle(ProcessEntry process, ProcessDetails details) {
     return details.isSetIdleMillis()
         && process.getState() == ProcessState.RUNNING
-        && runs(status.loads(), process.getInterpreterGroupId()) == 0;
+        && runs(process.getInterpreterGroupId()) == 0;
   }
 
   /** Sums of the processes that nobody uses, and of the warm starts of the present servers. */
-  static JsonObject unused(ClusterStatus status) {
+  JsonObject unused() {
     List<ProcessDetails> warm = new ArrayList<>();
     List<ProcessDetails> idle = new ArrayList<>();
     for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
       ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details = details(status.loads(), process);
+      ProcessDetails details = details(process);
       if (WarmProcesses.isUnused(status.metadata(), entry)) {
         warm.add(details);
-      } else if (isIdle(status, process, details)) {
+      } else if (isIdle(process, details)) {
         idle.add(details);
       }
     }
@@ -118,8 +130,8 @@ final class StatusProcesses {
     return json;
   }
 
-  private static ProcessDetails details(List<ServerLoad> loads, ProcessEntry process) {
-    return loads.stream()
+  private ProcessDetails details(ProcessEntry process) {
+    return status.loads().stream()
         .filter(load -> load.getServer().equals(process.getManager()))
         .filter(load -> load.isSetDetails() && load.getDetails().isSetProcesses())
         .map(load -> load.getDetails().getProcesses().get(process.getInterpreterGroupId()))
@@ -128,10 +140,81 @@ final class StatusProcesses {
         .orElseGet(ProcessDetails::new);
   }
 
-  private static int runs(List<ServerLoad> loads, String interpreterGroupId) {
-    return loads.stream()
+  private int runs(String interpreterGroupId) {
+    return status.loads().stream()
         .filter(ServerLoad::isSetRuns)
         .mapToInt(load -> load.getRuns().getOrDefault(interpreterGroupId, 0))
         .sum();
+  }
+
+  /** The starts of processes that wait for a server. */
+  JsonArray waiting() {
+    JsonArray all = new JsonArray();
+    for (ServerLoad load : status.loads()) {
+      if (load.isSetWaiting()) {
+        load.getWaiting().stream()
+            .filter(start -> viewer.sees(start.getUserName()))
+            .forEach(start -> all.add(json(start)));
+      }
+    }
+    return all;
+  }
+
+  private JsonObject json(WaitingStart start) {
+    JsonObject json = new JsonObject();
+    json.addProperty("interpreterGroupId", start.getInterpreterGroupId());
+    json.addProperty("setting", start.getSettingName());
+    json.addProperty("user", start.getUserName());
+    json.addProperty("since", ClusterApi.time(start.getSinceMillis()));
+    json.addProperty("until", ClusterApi.time(start.getUntilMillis()));
+    JsonArray obstacles = new JsonArray();
+    for (StartObstacle obstacle : start.getObstacles()) {
+      JsonObject reason = new JsonObject();
+      if (viewer.admin()) {
+        reason.addProperty("server", obstacle.getServer());
+      }
+      reason.addProperty("reason", obstacle.getReason());
+      obstacles.add(reason);
+    }
+    json.add("obstacles", obstacles);
+    return json;
+  }
+
+  /**
+   * The open notes.
+   *
+   * @param paths returns the path of a note
+   */
+  JsonArray notes(Function<String, Optional<String>> paths) {
+    Map<String, ServerLoad> loads = new HashMap<>();
+    status.loads().forEach(load -> loads.put(load.getServer(), load));
+    JsonArray notes = new JsonArray();
+    for (Entry entry : status.metadata().list(Keys.NOTE_PREFIX)) {
+      String id = entry.getKey().substring(Keys.NOTE_PREFIX.length());
+      if (viewer.reads(id)) {
+        String owner = entry.getValue().getNote().getOwner();
+        JsonObject note = new JsonObject();
+        note.addProperty("id", id);
+        paths.apply(id).ifPresent(path -> note.addProperty("path", path));
+        if (viewer.admin()) {
+          note.addProperty("owner", owner);
+        }
+        details(loads.get(owner), id)
+            .ifPresent(
+                details -> {
+                  note.addProperty("browsers", details.getBrowsers());
+                  note.addProperty("runs", details.getRuns());
+                });
+        notes.add(note);
+      }
+    }
+    return notes;
+  }
+
+  /** Returns nothing if the owner has not reported yet, or has an older release. */
+  private static Optional<NoteDetails> details(ServerLoad owner, String noteId) {
+    return owner == null || !owner.isSetDetails() || !owner.getDetails().isSetNotes()
+        ? Optional.empty()
+        : Optional.of(owner.getDetails().getNotes().getOrDefault(noteId, UNUSED));
   }
 }
