@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -125,14 +124,12 @@ final class Gateways implements AutoCloseable {
             settings.zeppelin(), zeppelin, joined, fence, own, new ConfigurationCopy(services));
     this.clientSessions = clientSessions();
     this.notices =
-        new Notices(serverId, peers, services.service(), callMillis, System::currentTimeMillis);
+        new Notices(
+            serverId, peers, services.service().calls(), callMillis, System::currentTimeMillis);
     this.rest =
         new RestGateway(
             new RestAnswers(
-                new ClusterApi(
-                    services.metadata(),
-                    services.servers(),
-                    (noteIds, names) -> rights.allowed(Right.READ, noteIds, names)),
+                new ClusterApi(services.metadata(), services.servers(), rights::allowed),
                 new ClusterActions(
                     services.servers(),
                     services.memberControl(),
@@ -146,11 +143,11 @@ final class Gateways implements AutoCloseable {
                         RESTART_WAIT_MILLIS),
                     notices),
                 new LogRequests(
-                    serverId, services.metadata(), peers, services.service(), callMillis),
+                    serverId, services.metadata(), peers, services.service().calls(), callMillis),
                 new StatusApi(
                     services.metadata(),
                     services.servers(),
-                    (noteIds, names) -> rights.allowed(Right.READ, noteIds, names),
+                    rights::allowed,
                     this::path,
                     services.storage(),
                     services.timeline(),

@@ -142,7 +142,7 @@ public final class ClusterServices {
     this.rpc =
         new RpcServer(
             new InetSocketAddress(settings.bind(), settings.servicePort()),
-            service,
+            service.calls(),
             settings.rpcLimits(),
             sockets,
             System::nanoTime,
@@ -155,7 +155,7 @@ public final class ClusterServices {
     storage.ifPresent(
         own -> {
           service.serve(own.rpc());
-          servers.reportNotes(own::state);
+          servers.heartbeats().reportNotes(own::state);
         });
   }
 
