@@ -86,7 +86,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public Optional<String> use(String noteId, boolean certain) throws IOException {
-    return open.runs().begin(noteId, certain);
+    return open.beginRun(noteId, certain);
   }
 
   @Override
@@ -96,7 +96,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public void end(String noteId) {
-    open.runs().end(noteId);
+    open.endRun(noteId);
   }
 
   @Override
