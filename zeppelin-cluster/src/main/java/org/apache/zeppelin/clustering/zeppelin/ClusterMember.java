@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
+import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListJson;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
@@ -52,7 +54,6 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmNotes;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmUp;
 import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
-import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.notebook.AuthorizationService;
@@ -61,6 +62,7 @@ import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 
 /**
@@ -244,7 +246,12 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             names -> lateList(gateways.access.permissions().service(), names));
     this.access =
         new MemberAccess(
-            services, openNotes.owners(), known, gateways.access, subscriptions, this::showNotes);
+            services,
+            openNotes.owners(),
+            known,
+            gateways.access,
+            subscriptions,
+            () -> showNotes(gateways.access.permissions().service()));
     this.cron =
         new ScheduledNotes(
             services, zeppelin, notebook, known, storage, openNotes, gateways.jobs, noteRuns);
@@ -358,7 +365,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     try {
       return access.noteList().isLate()
           ? list(noteId -> permissions.isReader(noteId, names))
-              .map(notes -> new Message(Message.OP.NOTES_INFO).put("notes", notes).toJson())
+              .map(notes -> NoteListJson.message(notes).toJson())
           : Optional.empty();
     } catch (IOException e) {
       // The page gets the list with all others.
@@ -366,8 +373,31 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     }
   }
 
-  private void showNotes() {
-    notebookServer().ifPresent(NotebookServer::broadcastNoteListUpdate);
+  private void showNotes(AuthorizationService permissions) {
+    if (!tree.hasTree()) {
+      notebookServer().ifPresent(NotebookServer::broadcastNoteListUpdate);
+      return;
+    }
+    // One request to the leader serves all users.
+    access.permissions().beginListingLater();
+    try {
+      notebookServer()
+          .map(NotebookServer::getConnectionManager)
+          .ifPresent(
+              pages ->
+                  pages.forAllUsers(
+                      (user, names) -> show(pages, user, id -> permissions.isReader(id, names))));
+    } finally {
+      access.permissions().endListing();
+    }
+  }
+
+  private void show(ConnectionManager pages, String user, Predicate<String> allowed) {
+    try {
+      list(allowed).ifPresent(notes -> pages.multicastToUser(user, NoteListJson.message(notes)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import java.io.UncheckedIOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -91,6 +92,9 @@ public final class NoteListSender {
     scheduled.set(false);
     try {
       sending.run(send::run);
+    } catch (UncheckedIOException e) {
+      LOGGER.debug("List of notes not sent to browsers yet", e);
+      failed();
     } catch (RuntimeException e) {
       LOGGER.warn("List of notes not sent to browsers", e);
       failed();
