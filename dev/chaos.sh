@@ -31,6 +31,7 @@ servers.
   --writers N       additional users who edit these notes (default: 0)
   --pause-factor N  the usual clients pause N times as long, but not the readers and writers; for
                     a machine that would be overloaded (default: 1)
+  --rest N          N more seconds before each fault, for servers that need long to start
   --notes N         notes that exist before the first start (default: 1)
   --large-notes N   how many of them have 30 MB (default: 0)
   --kinds K,K,...   only faults of these kinds, as named by --plan; a kind that is named several

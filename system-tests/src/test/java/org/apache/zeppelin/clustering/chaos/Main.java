@@ -25,7 +25,12 @@ public final class Main {
     try {
       Options options = Options.of(arguments);
       List<Fault> schedule =
-          Schedule.of(options.seed, options.servers, options.seconds * 1_000L, options.kinds);
+          Schedule.of(
+              options.seed,
+              options.servers,
+              options.seconds * 1_000L,
+              options.kinds,
+              options.restSeconds * 1_000L);
       System.out.printf(
           "seed %d, %d servers, %d s of faults:%n", options.seed, options.servers, options.seconds);
       schedule.forEach(f -> System.out.println("  " + f));

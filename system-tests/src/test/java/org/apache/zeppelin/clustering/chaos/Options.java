@@ -27,6 +27,7 @@ final class Options {
   int writers;
   int organizers;
   int pauseFactor = 1;
+  int restSeconds;
   int notes = DEFAULT_NOTES;
   int largeNotes;
   boolean plan;
@@ -67,6 +68,9 @@ final class Options {
           break;
         case "--pause-factor":
           options.pauseFactor = number(option, value(option, rest), MAX_PAUSE_FACTOR);
+          break;
+        case "--rest":
+          options.restSeconds = number(option, value(option, rest), MAX_SECONDS);
           break;
         case "--large-notes":
           options.largeNotes = number(option, value(option, rest), MAX_LARGE_NOTES);

@@ -43,20 +43,26 @@ final class Schedule {
 
   /** Returns only faults of these kinds. */
   static List<Fault> of(long seed, int servers, long millis, List<Fault.Kind> kinds) {
+    return of(seed, servers, millis, kinds, 0);
+  }
+
+  /** Also lets this much more time pass before each fault. */
+  static List<Fault> of(
+      long seed, int servers, long millis, List<Fault.Kind> kinds, long restMillis) {
     List<Fault> faults = new ArrayList<>();
     for (Fault.Weight weight : Fault.Weight.values()) {
       // Separate sequences, so that a new kind of one weight does not change the faults of the
       // other.
       Random random = new Random(seed * 31 + weight.ordinal());
       long[] pauses = weight == Fault.Weight.HEAVY ? PAUSES : LIGHT_PAUSES;
-      long at = FIRST_MILLIS + between(random, pauses);
+      long at = FIRST_MILLIS + restMillis + between(random, pauses);
       while (true) {
         Fault fault = next(random, at, servers, weight, kinds);
         if (fault == null || fault.endMillis() > millis - LAST_MILLIS) {
           break;
         }
         faults.add(fault);
-        at = fault.endMillis() + between(random, pauses);
+        at = fault.endMillis() + restMillis + between(random, pauses);
       }
     }
     faults.sort((a, b) -> Long.compare(a.atMillis, b.atMillis));

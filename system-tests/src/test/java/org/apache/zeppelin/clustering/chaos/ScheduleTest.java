@@ -17,6 +17,17 @@ public class ScheduleTest {
   private static final long MILLIS = 120_000;
 
   @Test
+  public void aRestSeparatesTheFaults() {
+    List<Fault> faults = Schedule.of(1, 3, MILLIS, List.of(Fault.Kind.KILL), 20_000);
+    assertTrue(faults.size() > 1);
+    long end = 0;
+    for (Fault fault : faults) {
+      assertTrue(fault.atMillis - end > 20_000);
+      end = fault.endMillis();
+    }
+  }
+
+  @Test
   public void aSeedDeterminesTheSchedule() {
     for (long seed = 0; seed < 50; seed++) {
       assertEquals(Schedule.of(seed, 3, MILLIS), Schedule.of(seed, 3, MILLIS));
