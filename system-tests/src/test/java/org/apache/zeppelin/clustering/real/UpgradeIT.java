@@ -105,6 +105,18 @@ public class UpgradeIT {
     }
   }
 
+  @Test
+  public void rollingFromTheReleaseWithOwnStorageWhoseNotesAreShared() throws Exception {
+    Path notes = folder.newFolder("notes").toPath();
+    try (RealCluster cluster =
+        up("59e6c84c", "zeppelin.notebook.dir=" + notes, RealCluster.SHARED_STORAGE)) {
+      roll(cluster, upgraded -> ann.awaitOnline(SERVERS));
+      assertTrue(
+          "the directory is still in use", contains(notes, accepted.get(accepted.size() - 1)));
+      awaitScheduledRun();
+    }
+  }
+
   private interface Step {
     void after(int upgraded) throws Exception;
   }
