@@ -291,8 +291,8 @@ public class UpgradeIT {
     for (int server = 1; server <= SERVERS; server++) {
       options.addAll(List.of("--module", server + ":" + jar));
     }
-    List<String> all = new ArrayList<>(List.of(settings));
-    all.add("zeppelin.cluster.notes.storage=auto");
+    List<String> all = new ArrayList<>(List.of("zeppelin.cluster.notes.storage=auto"));
+    all.addAll(List.of(settings));
     all.add("zeppelin.notebook.cron.enable=true");
     all.add("zeppelin.cluster.placement.policy=local-first");
     all.add(FRAME + "=33554432");
