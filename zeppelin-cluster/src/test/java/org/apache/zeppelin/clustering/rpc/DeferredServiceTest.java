@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.junit.Test;
 import org.mockito.Answers;
 
+/** Tests that each call of the service port reaches its handler. */
 public class DeferredServiceTest {
 
   private final DeferredService service = new DeferredService("a:1");

@@ -14,6 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.Test;
 import org.mockito.ArgumentCaptor;
 
+/** Tests how a refused request ends a call to Ratis. */
 public class CheckedRequestsTest {
 
   private final ServerCall<String, String> call = mock();

@@ -12,6 +12,7 @@ import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.junit.Test;
 
+/** Compares the list of notes with the one that Zeppelin's own JSON gives. */
 public class NoteListJsonTest {
 
   private static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();

@@ -15,6 +15,7 @@ import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.junit.Test;
 
+/** Tests who may use an interpreter process. */
 public class ProcessUsersTest {
 
   /** Zeppelin lets everybody run a missing note, so that it can report it as missing. */
