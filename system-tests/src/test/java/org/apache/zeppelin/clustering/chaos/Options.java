@@ -113,20 +113,24 @@ final class Options {
     return options;
   }
 
+  boolean hasManyNotes() {
+    return notes >= MANY_NOTES;
+  }
+
   /** The heap of a server. With many notes, it is Zeppelin's default. */
   String heap() {
     if (largeNotes > 0) {
       return "-Xmx1500m";
     }
-    return notes < MANY_NOTES ? "-Xmx384m" : "-Xmx1g";
+    return hasManyNotes() ? "-Xmx1g" : "-Xmx384m";
   }
 
   /**
    * JVM options of the servers. In a short trial, the better compiler costs more than it saves.
-   * With many notes, the pauses of the simple collector would be longer than an election timeout.
+   * With many notes, the collector is the JVM's default, as in a plain Zeppelin.
    */
   String jvm() {
-    return (notes < MANY_NOTES ? "-XX:+UseSerialGC" : "-XX:+UseG1GC")
+    return (hasManyNotes() ? "-XX:+UseG1GC" : "-XX:+UseSerialGC")
         + (seconds < SHORT_SECONDS ? " -XX:TieredStopAtLevel=1" : "");
   }
 

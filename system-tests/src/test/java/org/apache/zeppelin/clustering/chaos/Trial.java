@@ -92,7 +92,10 @@ final class Trial {
       tree.start(steady, organizers, options.seed);
     }
     FootprintWatch footprints = new FootprintWatch(servers, findings);
-    footprints.start(steady);
+    // With many notes, its collections would pause all servers for longer than an election timeout.
+    if (!options.hasManyNotes()) {
+      footprints.start(steady);
+    }
     Leader leader = new Leader(servers, ann);
     Nemesis nemesis =
         new Nemesis(
