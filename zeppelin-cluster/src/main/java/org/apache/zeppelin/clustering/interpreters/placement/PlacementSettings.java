@@ -15,8 +15,8 @@ public final class PlacementSettings {
     /** Zero or more. */
     double decimal(String name, double otherwise);
 
-    /** From 0 to 1. */
-    double fraction(String name, double otherwise);
+    /** Above 0, and at most 1. */
+    double threshold(String name, double otherwise);
 
     int whole(String name, int otherwise, int least);
   }
@@ -69,25 +69,15 @@ public final class PlacementSettings {
     this.cpuWeight = source.decimal("zeppelin.cluster.placement.weight.cpu", 1);
     this.memoryWeight = source.decimal("zeppelin.cluster.placement.weight.memory", 1);
     this.processWeight = source.decimal("zeppelin.cluster.placement.weight.processes", 1);
-    this.cpuThreshold = threshold(source, "zeppelin.cluster.placement.threshold.cpu", 0.9);
-    this.memoryThreshold = threshold(source, "zeppelin.cluster.placement.threshold.memory", 0.95);
-    this.togetherThreshold =
-        threshold(source, "zeppelin.cluster.placement.threshold.together", 0.7);
+    this.cpuThreshold = source.threshold("zeppelin.cluster.placement.threshold.cpu", 0.9);
+    this.memoryThreshold = source.threshold("zeppelin.cluster.placement.threshold.memory", 0.95);
+    this.togetherThreshold = source.threshold("zeppelin.cluster.placement.threshold.together", 0.7);
     this.maxProcessesPerServer = source.whole("zeppelin.cluster.placement.max", 0, 0);
     this.maxProcessesPerUser = source.whole("zeppelin.cluster.placement.user.max", 0, 0);
     this.maxProcessesPerUserPerServer =
         source.whole("zeppelin.cluster.placement.user.server.max", 0, 0);
     this.pendingCpuThousandths = pendingCpuThousandths;
     this.pendingMemoryBytes = pendingMemoryBytes;
-  }
-
-  private static double threshold(Source source, String setting, double otherwise) {
-    double value = source.fraction(setting, otherwise);
-    if (!(value > 0 && value <= 1)) {
-      throw new IllegalArgumentException(
-          setting + " is " + value + " but must be above 0 and at most 1, such as 0.9 for 90%");
-    }
-    return value;
   }
 
   /** Name of the policy. {@link Policies#named} checks it. */

@@ -91,7 +91,15 @@ final class SettingReader implements PlacementSettings.Source {
   }
 
   @Override
-  public double fraction(String name, double otherwise) {
+  public double threshold(String name, double otherwise) {
+    double value = fraction(name, otherwise);
+    if (value == 0) {
+      throw wrong(name, "0", "a fraction above 0, such as 0.9 for 90%");
+    }
+    return value;
+  }
+
+  double fraction(String name, double otherwise) {
     double value = decimal(name, otherwise);
     if (value > 1) {
       throw wrong(name, String.valueOf(value), "a fraction from 0 to 1");

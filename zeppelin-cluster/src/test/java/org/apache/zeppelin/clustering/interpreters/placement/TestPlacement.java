@@ -40,7 +40,7 @@ public final class TestPlacement implements PlacementSettings.Source {
   }
 
   @Override
-  public double fraction(String name, double otherwise) {
+  public double threshold(String name, double otherwise) {
     return decimal(name, otherwise);
   }
 

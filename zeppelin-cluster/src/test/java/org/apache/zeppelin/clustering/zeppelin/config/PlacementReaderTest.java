@@ -27,6 +27,7 @@ public class PlacementReaderTest {
   public void invalidSettingsAreRejected() {
     assertEquals(0.5, read("threshold.cpu", "0.5").cpuThreshold(), 0);
     assertThrows(InvalidSettingException.class, () -> read("threshold.cpu", "90"));
+    assertThrows(InvalidSettingException.class, () -> read("threshold.cpu", "0"));
     assertThrows(InvalidSettingException.class, () -> read("weight.cpu", "-1"));
     assertThrows(InvalidSettingException.class, () -> read("user.max", "-1"));
     assertThrows(InvalidSettingException.class, () -> read("policy", "random"));
