@@ -96,6 +96,13 @@ public final class StorageFence {
   synchronized void admit(String session) throws IOException {
     // A second attempt could create the directory after the session has ended.
     if (!admitted.contains(session)) {
+      if (admitted.isEmpty() && seemUnmounted()) {
+        throw new IOException(
+            "The directory of notes is empty, but the cluster has notes. Mount it. To go on without"
+                + " these notes, create the folder "
+                + DIRECTORY
+                + " in it");
+      }
       for (Path storage : storages) {
         if (!admitted.isEmpty() && !Files.isDirectory(storage.resolve(DIRECTORY))) {
           throw new IOException(
@@ -107,6 +114,18 @@ public final class StorageFence {
       }
       admitted.add(session);
     }
+  }
+
+  /** Zeppelin creates a missing directory, and a Git repository in it. */
+  private boolean seemUnmounted() throws IOException {
+    for (Path storage : storages) {
+      for (Path entry : entries(storage)) {
+        if (entry.endsWith(DIRECTORY) || !entry.getFileName().toString().startsWith(".")) {
+          return false;
+        }
+      }
+    }
+    return !storages.isEmpty() && metadata.local().notes().size() > 0;
   }
 
   /**
