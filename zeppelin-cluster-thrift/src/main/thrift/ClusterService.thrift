@@ -152,6 +152,9 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
   string takeNote(1: string noteId)
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
+  /** Returns when the list of notes of the called server has followed the log up to the index. */
+  void followTree(1: i64 index) throws (1: ClusterManagerService.UnavailableException unavailable),
+
   /**
    * A server of a release before format 4 is about to change the paths of these notes, which the
    * called server owns. Fails if the notes are in a shared storage.

@@ -500,7 +500,9 @@ struct Result {
   3: optional i32 failedCommand,
   4: optional Entry current,
   5: optional string message,
-  6: optional TreeRefusal refusal
+  6: optional TreeRefusal refusal,
+  /** After a removal of notes: the sessions that owned them. */
+  7: optional list<string> owners
 }
 
 /** What the leader answers to requests, in their order. */

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -98,7 +97,7 @@ public final class CronCoordinator implements AutoCloseable {
         new SessionListener() {
           @Override
           public void onSessionOpened(String session) {
-            soon(executor, CronCoordinator.this::findLeft);
+            DaemonThreads.offer(executor, CronCoordinator.this::findLeft);
           }
         });
   }
@@ -149,14 +148,6 @@ public final class CronCoordinator implements AutoCloseable {
     return notes.size();
   }
 
-  private static void soon(ExecutorService threads, Runnable work) {
-    try {
-      threads.execute(work);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Firing left to other servers: this server stops");
-    }
-  }
-
   /** Finds firings whose server was lost while this server did not follow the log. */
   private void findLeft() {
     metadata.local().list(Keys.FIRING_PREFIX).forEach(this::addIfLeft);
@@ -189,21 +180,17 @@ public final class CronCoordinator implements AutoCloseable {
   private final class QueueCallbacks implements FiringQueue.Callbacks {
     @Override
     public void processSoon(FiringQueue firings) {
-      soon(executor, firings::processDue);
+      DaemonThreads.offer(executor, firings::processDue);
     }
 
     @Override
     public void recheckLater(FiringQueue firings) {
-      try {
-        timer.schedule(firings::recheck, waitMillis, TimeUnit.MILLISECONDS);
-      } catch (RejectedExecutionException e) {
-        LOGGER.debug("Firing left to other servers: this server stops");
-      }
+      DaemonThreads.offer(timer, firings::recheck, waitMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void runInTurn(FiringQueue firings) {
-      soon(
+      DaemonThreads.offer(
           runners,
           () -> {
             // Otherwise the end of this server's session leaves the firing to the next owner.
@@ -294,7 +281,7 @@ public final class CronCoordinator implements AutoCloseable {
 
     @Override
     public void skippedTo(long index) {
-      soon(executor, local::scheduleAll);
+      DaemonThreads.offer(executor, local::scheduleAll);
     }
   }
 }

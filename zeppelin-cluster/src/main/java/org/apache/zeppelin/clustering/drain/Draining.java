@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -80,16 +79,8 @@ public final class Draining implements AutoCloseable {
 
   /** Starts to check whether this server is being drained. */
   public void start() {
-    servers.addDrainListener(drain -> checkNow());
+    servers.addDrainListener(drain -> DaemonThreads.offer(thread, this::check));
     DaemonThreads.repeat(thread, this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private void checkNow() {
-    try {
-      thread.execute(this::check);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Drain check skipped: this server is stopping", e);
-    }
   }
 
   private void check() {
@@ -119,7 +110,7 @@ public final class Draining implements AutoCloseable {
     if (notesLeft == null) {
       notesNanos = now;
       notesLeft = CompletableFuture.supplyAsync(() -> notes.giveAway(drain, all), notesThread);
-      notesLeft.whenComplete((left, failure) -> checkNow());
+      notesLeft.whenComplete((left, failure) -> DaemonThreads.offer(thread, this::check));
       return;
     }
     // The runs in a process move with their notes, so the processes come second.

@@ -23,6 +23,8 @@ public interface NoteCalls {
 
   String takeNote(String noteId) throws TException;
 
+  void followTree(long index) throws TException;
+
   void lockPaths(long treeLock, List<String> noteIds) throws TException;
 
   RestAnswer restAnswer(String pending) throws TException;

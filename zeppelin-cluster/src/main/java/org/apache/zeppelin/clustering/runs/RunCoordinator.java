@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -174,7 +173,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     }
     Runnable work = () -> drive(run, execution, driver, false);
     waiting.put(run.noteId(), work);
-    soon(background, () -> unlessBegun(run.noteId(), work));
+    DaemonThreads.offer(background, () -> unlessBegun(run.noteId(), work));
   }
 
   private void unlessBegun(String noteId, Runnable work) {
@@ -305,7 +304,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private void check(String noteId, int checks) {
     Runnable work = waiting.get(noteId);
     if (work != null && entries.present(noteId).filter(RunEntries::cancelled).isPresent()) {
-      soon(executor, () -> unlessBegun(noteId, work));
+      DaemonThreads.offer(executor, () -> unlessBegun(noteId, work));
     }
     Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
     if (entry.isEmpty() || !local.listed(noteId)) {
@@ -314,7 +313,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     Optional<Entry> claim = metadata.local().get(Keys.note(noteId));
     if (claim.isEmpty()) {
       if ((checks >= CHECKS_UNTIL_ANY || isChosen(noteId)) && claiming.add(noteId)) {
-        soon(executor, () -> claim(noteId));
+        DaemonThreads.offer(executor, () -> claim(noteId));
       }
     } else if (local.owns(noteId)) {
       // A server that claims a note continues its run itself. A drain needs time to release it.
@@ -364,7 +363,8 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         metadata.commit(entries.end(entry.getVersion(), state)),
         () -> {
           if (!state.isolation.isEmpty()) {
-            soon(executor, () -> local.stopProcesses(state.run.noteId(), state.isolation));
+            DaemonThreads.offer(
+                executor, () -> local.stopProcesses(state.run.noteId(), state.isolation));
           }
           ended(state.run);
         });
@@ -388,7 +388,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private void resume(String noteId, int checks) {
     if (entries.present(noteId).isPresent()
         && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null) {
-      soon(executor, () -> takeOver(noteId, checks));
+      DaemonThreads.offer(executor, () -> takeOver(noteId, checks));
     }
   }
 
@@ -645,14 +645,6 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   @Override
   public void addListener(Consumer<Run> ended) {
     listeners.add(ended);
-  }
-
-  private static void soon(ExecutorService threads, Runnable work) {
-    try {
-      threads.execute(work);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Run left to other servers: this server stops");
-    }
   }
 
   @Override

@@ -123,7 +123,7 @@ final class ServerSession implements AutoCloseable {
   }
 
   private void inLoop(Runnable task) {
-    DaemonThreads.offer(loop, task, "Session loop has stopped");
+    DaemonThreads.offer(loop, task);
   }
 
   private void tick() {

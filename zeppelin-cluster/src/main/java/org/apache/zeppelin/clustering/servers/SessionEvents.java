@@ -38,8 +38,7 @@ final class SessionEvents implements AutoCloseable {
         () -> {
           listeners.forEach(listener -> tell(listener, event));
           then.run();
-        },
-        "Session events have stopped");
+        });
   }
 
   private static void tell(SessionListener listener, Consumer<SessionListener> event) {

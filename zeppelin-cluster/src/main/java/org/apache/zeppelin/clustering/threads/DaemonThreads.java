@@ -119,17 +119,19 @@ public final class DaemonThreads {
         unit);
   }
 
-  /**
-   * Runs the task, unless the executor is shut down.
-   *
-   * @param dropped the line for the debug log in that case
-   */
-  public static void offer(Executor executor, Runnable task, String dropped) {
+  /** Runs the task, unless the executor is shut down. */
+  public static void offer(Executor executor, Runnable task) {
     try {
       executor.execute(task);
     } catch (RejectedExecutionException e) {
-      LOG.debug(dropped, e);
+      LOG.debug("Server is stopping, task dropped", e);
     }
+  }
+
+  /** Runs the task after a delay, unless the executor is shut down. */
+  public static void offer(
+      ScheduledExecutorService timer, Runnable task, long delay, TimeUnit unit) {
+    offer(work -> timer.schedule(work, delay, unit), task);
   }
 
   /**

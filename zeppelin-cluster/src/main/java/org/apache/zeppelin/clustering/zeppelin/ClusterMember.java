@@ -188,7 +188,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             settings.notes(),
             services.release(),
             System::nanoTime);
-    tree.connect(openNotes, gateways.storages.files(), storage);
+    tree.connect(peers, openNotes, gateways.storages.files(), storage);
     this.delayedSaves =
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));

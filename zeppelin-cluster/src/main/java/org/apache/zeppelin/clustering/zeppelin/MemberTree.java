@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -17,7 +16,9 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
@@ -25,6 +26,7 @@ import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -91,7 +93,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   /** Creates the classes that need the owners of notes. */
-  void connect(OpenNotes openNotes, FileStore store, NotebookRepo storage) {
+  void connect(Peers peers, OpenNotes openNotes, FileStore store, NotebookRepo storage) {
     files =
         listing.map(
             each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
@@ -99,6 +101,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
         new ClusterTree(
             metadata,
             services.servers(),
+            peers,
             follower,
             openNotes,
             services.retries()::submit,
@@ -107,11 +110,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   private void soon(Runnable work) {
-    try {
-      timer.execute(work);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, task dropped");
-    }
+    DaemonThreads.offer(timer, work);
   }
 
   void start() {
@@ -205,6 +204,14 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     return follower.hasTree(metadata.local());
   }
 
+  /** Lists have no drafts, and a needless list would delay the next one. */
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (key.startsWith(Keys.PATH_PREFIX) || key.equals(Keys.STORAGE_LISTED)) {
+      member.access().noteList().changed();
+    }
+  }
+
   @Override
   public void published(long index, String topic, byte[] payload) {
     if (topic.equals(RELOADED)) {
@@ -215,10 +222,11 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private void listChanged(List<String> moved, List<String> removed) {
     member.openNotes().moved(moved);
     member.openNotes().listChanged();
-    member.access().noteList().changed();
     // A listing can miss a note that an earlier release is moving.
     if (hasTree()) {
       removed.forEach(member.cron()::unschedule);
+    } else {
+      member.access().noteList().changed();
     }
   }
 

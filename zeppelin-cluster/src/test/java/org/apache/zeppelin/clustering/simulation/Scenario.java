@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
@@ -42,6 +44,7 @@ public final class Scenario implements LongConsumer {
     if (cluster.servers().stream().noneMatch(SimulatedServer::isOlder)) {
       await("the cluster has no tree", promises::hasTree);
       changeBesideAPausedServer();
+      removeBesideAnOwner();
     }
     cluster.open();
     while (scheduler.steps() < steps) {
@@ -105,6 +108,32 @@ public final class Scenario implements LongConsumer {
       scheduler.broken("A change of the tree waits for a paused server");
     }
     paused.machine().resume();
+  }
+
+  /** Removes a folder while another server, which owns a note in it, is cut off. */
+  private void removeBesideAnOwner() {
+    List<SimulatedServer> servers = new ArrayList<>(cluster.servers());
+    SimulatedServer owner = servers.remove(scheduler.random(servers.size()));
+    SimulatedServer other = servers.get(0);
+    String noteId = notes.newId();
+    on(owner, () -> owner.zeppelin().create(noteId, "/removed/note", "first"));
+    scheduler.network().cut(owner.machine());
+    on(other, () -> other.zeppelin().removeFolder("/removed", Optional.empty()));
+    on(
+        owner,
+        () -> {
+          if (owner.call("first", noteId, SimulatedZeppelin.READ, "0")) {
+            scheduler.broken("Note " + noteId + " was removed, but can be read on its owner");
+          }
+        });
+    faults.end();
+  }
+
+  /** Runs an action on a server, and waits until it has succeeded. */
+  private void on(SimulatedServer server, OwnerAction action) {
+    AtomicBoolean done = new AtomicBoolean();
+    server.machine().start(() -> done.set(server.attempt(action)));
+    await("an action on " + server.machine() + " has failed", done::get);
   }
 
   private void awaitNone(String prefix) {

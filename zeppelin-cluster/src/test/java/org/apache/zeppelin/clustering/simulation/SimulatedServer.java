@@ -136,7 +136,8 @@ final class SimulatedServer {
     ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
     SharedFiles files = new SharedFiles(metadata, follower, listing, openNotes, store, timer);
     zeppelin.use(
-        new ClusterTree(metadata, servers, follower, openNotes, retries::submit, Integer.MAX_VALUE),
+        new ClusterTree(
+            metadata, servers, peers, follower, openNotes, retries::submit, Integer.MAX_VALUE),
         files,
         new Permissions(metadata, servers, openNotes.owners(), noteId -> {}),
         openNotes,

@@ -63,6 +63,11 @@ public class SimulationTest {
   }
 
   @Test
+  public void findsAnOwnerThatAnswersAfterTheRemovalOfItsFolder() throws Exception {
+    assertFinds(" can be read on its owner", "ClusterTree.awaitOwners");
+  }
+
+  @Test
   public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
     // A note is saved at its new path, although its file has not left the former one. The
     // check of the place and a reload would notice that earlier.

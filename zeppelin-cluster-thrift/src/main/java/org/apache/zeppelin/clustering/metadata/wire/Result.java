@@ -16,6 +16,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private static final org.apache.thrift.protocol.TField CURRENT_FIELD_DESC = new org.apache.thrift.protocol.TField("current", org.apache.thrift.protocol.TType.STRUCT, (short)4);
   private static final org.apache.thrift.protocol.TField MESSAGE_FIELD_DESC = new org.apache.thrift.protocol.TField("message", org.apache.thrift.protocol.TType.STRING, (short)5);
   private static final org.apache.thrift.protocol.TField REFUSAL_FIELD_DESC = new org.apache.thrift.protocol.TField("refusal", org.apache.thrift.protocol.TType.I32, (short)6);
+  private static final org.apache.thrift.protocol.TField OWNERS_FIELD_DESC = new org.apache.thrift.protocol.TField("owners", org.apache.thrift.protocol.TType.LIST, (short)7);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ResultStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ResultTupleSchemeFactory();
@@ -26,6 +27,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private @org.apache.thrift.annotation.Nullable Entry current; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String message; // optional
   private @org.apache.thrift.annotation.Nullable TreeRefusal refusal; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> owners; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -48,7 +50,11 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
      * 
      * @see TreeRefusal
      */
-    REFUSAL((short)6, "refusal");
+    REFUSAL((short)6, "refusal"),
+    /**
+     * After a removal of notes: the sessions that owned them.
+     */
+    OWNERS((short)7, "owners");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -76,6 +82,8 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           return MESSAGE;
         case 6: // REFUSAL
           return REFUSAL;
+        case 7: // OWNERS
+          return OWNERS;
         default:
           return null;
       }
@@ -122,7 +130,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
   private static final int __INDEX_ISSET_ID = 0;
   private static final int __FAILEDCOMMAND_ISSET_ID = 1;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.FAILED_COMMAND,_Fields.CURRENT,_Fields.MESSAGE,_Fields.REFUSAL};
+  private static final _Fields[] optionals = {_Fields.FAILED_COMMAND,_Fields.CURRENT,_Fields.MESSAGE,_Fields.REFUSAL,_Fields.OWNERS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -138,6 +146,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.REFUSAL, new org.apache.thrift.meta_data.FieldMetaData("refusal", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.EnumMetaData(org.apache.thrift.protocol.TType.ENUM, TreeRefusal.class)));
+    tmpMap.put(_Fields.OWNERS, new org.apache.thrift.meta_data.FieldMetaData("owners", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(Result.class, metaDataMap);
   }
@@ -174,6 +185,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     if (other.isSetRefusal()) {
       this.refusal = other.refusal;
     }
+    if (other.isSetOwners()) {
+      java.util.List<java.lang.String> __this__owners = new java.util.ArrayList<java.lang.String>(other.owners);
+      this.owners = __this__owners;
+    }
   }
 
   @Override
@@ -191,6 +206,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     this.current = null;
     this.message = null;
     this.refusal = null;
+    this.owners = null;
   }
 
   /**
@@ -367,6 +383,53 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     }
   }
 
+  public int getOwnersSize() {
+    return (this.owners == null) ? 0 : this.owners.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getOwnersIterator() {
+    return (this.owners == null) ? null : this.owners.iterator();
+  }
+
+  public void addToOwners(java.lang.String elem) {
+    if (this.owners == null) {
+      this.owners = new java.util.ArrayList<java.lang.String>();
+    }
+    this.owners.add(elem);
+  }
+
+  /**
+   * After a removal of notes: the sessions that owned them.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.String> getOwners() {
+    return this.owners;
+  }
+
+  /**
+   * After a removal of notes: the sessions that owned them.
+   */
+  public Result setOwners(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> owners) {
+    this.owners = owners;
+    return this;
+  }
+
+  public void unsetOwners() {
+    this.owners = null;
+  }
+
+  /** Returns true if field owners is set (has been assigned a value) and false otherwise */
+  public boolean isSetOwners() {
+    return this.owners != null;
+  }
+
+  public void setOwnersIsSet(boolean value) {
+    if (!value) {
+      this.owners = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -418,6 +481,14 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       break;
 
+    case OWNERS:
+      if (value == null) {
+        unsetOwners();
+      } else {
+        setOwners((java.util.List<java.lang.String>)value);
+      }
+      break;
+
     }
   }
 
@@ -443,6 +514,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     case REFUSAL:
       return getRefusal();
 
+    case OWNERS:
+      return getOwners();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -467,6 +541,8 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       return isSetMessage();
     case REFUSAL:
       return isSetRefusal();
+    case OWNERS:
+      return isSetOwners();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -538,6 +614,15 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         return false;
     }
 
+    boolean this_present_owners = true && this.isSetOwners();
+    boolean that_present_owners = true && that.isSetOwners();
+    if (this_present_owners || that_present_owners) {
+      if (!(this_present_owners && that_present_owners))
+        return false;
+      if (!this.owners.equals(that.owners))
+        return false;
+    }
+
     return true;
   }
 
@@ -566,6 +651,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
     hashCode = hashCode * 8191 + ((isSetRefusal()) ? 131071 : 524287);
     if (isSetRefusal())
       hashCode = hashCode * 8191 + refusal.getValue();
+
+    hashCode = hashCode * 8191 + ((isSetOwners()) ? 131071 : 524287);
+    if (isSetOwners())
+      hashCode = hashCode * 8191 + owners.hashCode();
 
     return hashCode;
   }
@@ -638,6 +727,16 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetOwners(), other.isSetOwners());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetOwners()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.owners, other.owners);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -706,6 +805,16 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         sb.append("null");
       } else {
         sb.append(this.refusal);
+      }
+      first = false;
+    }
+    if (isSetOwners()) {
+      if (!first) sb.append(", ");
+      sb.append("owners:");
+      if (this.owners == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.owners);
       }
       first = false;
     }
@@ -814,6 +923,24 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 7: // OWNERS
+              if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+                {
+                  org.apache.thrift.protocol.TList _list192 = iprot.readListBegin();
+                  struct.owners = new java.util.ArrayList<java.lang.String>(_list192.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem193;
+                  for (int _i194 = 0; _i194 < _list192.size; ++_i194)
+                  {
+                    _elem193 = iprot.readString();
+                    struct.owners.add(_elem193);
+                  }
+                  iprot.readListEnd();
+                }
+                struct.setOwnersIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -870,6 +997,20 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldEnd();
         }
       }
+      if (struct.owners != null) {
+        if (struct.isSetOwners()) {
+          oprot.writeFieldBegin(OWNERS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
+            for (java.lang.String _iter195 : struct.owners)
+            {
+              oprot.writeString(_iter195);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -903,7 +1044,10 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetRefusal()) {
         optionals.set(3);
       }
-      oprot.writeBitSet(optionals, 4);
+      if (struct.isSetOwners()) {
+        optionals.set(4);
+      }
+      oprot.writeBitSet(optionals, 5);
       if (struct.isSetFailedCommand()) {
         oprot.writeI32(struct.failedCommand);
       }
@@ -916,6 +1060,15 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetRefusal()) {
         oprot.writeI32(struct.refusal.getValue());
       }
+      if (struct.isSetOwners()) {
+        {
+          oprot.writeI32(struct.owners.size());
+          for (java.lang.String _iter196 : struct.owners)
+          {
+            oprot.writeString(_iter196);
+          }
+        }
+      }
     }
 
     @Override
@@ -927,7 +1080,7 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         struct.setCodeIsSet(true);
         struct.index = iprot.readI64();
         struct.setIndexIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(4);
+        java.util.BitSet incoming = iprot.readBitSet(5);
         if (incoming.get(0)) {
           struct.failedCommand = iprot.readI32();
           struct.setFailedCommandIsSet(true);
@@ -944,6 +1097,19 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         if (incoming.get(3)) {
           struct.refusal = org.apache.zeppelin.clustering.metadata.wire.TreeRefusal.findByValue(iprot.readI32());
           struct.setRefusalIsSet(true);
+        }
+        if (incoming.get(4)) {
+          {
+            org.apache.thrift.protocol.TList _list197 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.owners = new java.util.ArrayList<java.lang.String>(_list197.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem198;
+            for (int _i199 = 0; _i199 < _list197.size; ++_i199)
+            {
+              _elem198 = iprot.readString();
+              struct.owners.add(_elem198);
+            }
+          }
+          struct.setOwnersIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -344,14 +344,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
             case 1: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list192 = iprot.readListBegin();
-                  struct.results = new java.util.ArrayList<Result>(_list192.size);
-                  @org.apache.thrift.annotation.Nullable Result _elem193;
-                  for (int _i194 = 0; _i194 < _list192.size; ++_i194)
+                  org.apache.thrift.protocol.TList _list200 = iprot.readListBegin();
+                  struct.results = new java.util.ArrayList<Result>(_list200.size);
+                  @org.apache.thrift.annotation.Nullable Result _elem201;
+                  for (int _i202 = 0; _i202 < _list200.size; ++_i202)
                   {
-                    _elem193 = new Result();
-                    _elem193.read(iprot);
-                    struct.results.add(_elem193);
+                    _elem201 = new Result();
+                    _elem201.read(iprot);
+                    struct.results.add(_elem201);
                   }
                   iprot.readListEnd();
                 }
@@ -383,9 +383,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter195 : struct.results)
+          for (Result _iter203 : struct.results)
           {
-            _iter195.write(oprot);
+            _iter203.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -411,9 +411,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter196 : struct.results)
+        for (Result _iter204 : struct.results)
         {
-          _iter196.write(oprot);
+          _iter204.write(oprot);
         }
       }
     }
@@ -424,14 +424,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list197 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.results = new java.util.ArrayList<Result>(_list197.size);
-          @org.apache.thrift.annotation.Nullable Result _elem198;
-          for (int _i199 = 0; _i199 < _list197.size; ++_i199)
+          org.apache.thrift.protocol.TList _list205 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.results = new java.util.ArrayList<Result>(_list205.size);
+          @org.apache.thrift.annotation.Nullable Result _elem206;
+          for (int _i207 = 0; _i207 < _list205.size; ++_i207)
           {
-            _elem198 = new Result();
-            _elem198.read(iprot);
-            struct.results.add(_elem198);
+            _elem206 = new Result();
+            _elem206.read(iprot);
+            struct.results.add(_elem206);
           }
         }
         struct.setResultsIsSet(true);

@@ -2,12 +2,12 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,12 +61,8 @@ final class CommitIndexRequest {
     if (waiting.isDone() || times == TIMES) {
       return;
     }
-    try {
-      clock.schedule(
-          () -> nudge(waiting, index, times), afterMillis << times, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, commit index not requested", e);
-    }
+    DaemonThreads.offer(
+        clock, () -> nudge(waiting, index, times), afterMillis << times, TimeUnit.MILLISECONDS);
   }
 
   private void nudge(CompletableFuture<?> waiting, long index, int times) {

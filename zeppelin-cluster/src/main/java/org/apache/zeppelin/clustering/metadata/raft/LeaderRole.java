@@ -43,7 +43,7 @@ final class LeaderRole {
 
   /** Triggers a check. Does not block. */
   void notice() {
-    DaemonThreads.offer(thread, this::look, "Closed, leader not checked");
+    DaemonThreads.offer(thread, this::look);
   }
 
   boolean started() {

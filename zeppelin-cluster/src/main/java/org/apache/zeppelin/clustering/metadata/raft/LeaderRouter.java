@@ -118,8 +118,7 @@ final class LeaderRouter {
 
   /** Called when the leader may have changed. Does not block. */
   void moved() {
-    DaemonThreads.offer(
-        executor, this::leaveFormerLeader, "Closed, requests not sent to the new leader");
+    DaemonThreads.offer(executor, this::leaveFormerLeader);
   }
 
   /**

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -115,11 +114,7 @@ final class LeaderWatch {
   }
 
   private void after(int millis, Runnable task) {
-    try {
-      thread.schedule(() -> logged(task), millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, leader not watched", e);
-    }
+    DaemonThreads.offer(thread, () -> logged(task), millis, TimeUnit.MILLISECONDS);
   }
 
   private static void logged(Runnable task) {

@@ -292,8 +292,7 @@ public final class MetadataServer implements AutoCloseable {
       stuck = catchUp.stuck(System.nanoTime(), node.applied(), status);
     }
     if (stuck && membershipMonitor.gone().isEmpty()) {
-      DaemonThreads.offer(
-          callbacks, () -> changes.relieve(status), "Closed, no other leader requested");
+      DaemonThreads.offer(callbacks, () -> changes.relieve(status));
     }
   }
 

@@ -134,8 +134,7 @@ final class PeerClient {
             } finally {
               reconnecting.remove(target);
             }
-          },
-          "Closed, not reconnected");
+          });
     }
   }
 

@@ -26,6 +26,7 @@ final class CommandBatch {
   private final long index;
   private final long timeMillis;
   private final List<StateChange> changes = new ArrayList<>();
+  private final Result success;
   private Format format;
   private EntryTable entries;
   private SortedTree<String, Session> sessions;
@@ -38,6 +39,7 @@ final class CommandBatch {
     this.term = term;
     this.index = index;
     this.timeMillis = timeMillis;
+    this.success = new Result(ResultCode.OK, index);
   }
 
   /**
@@ -51,7 +53,16 @@ final class CommandBatch {
         return failure.setFailedCommand(i);
       }
     }
-    return new Result(ResultCode.OK, index);
+    return success;
+  }
+
+  /** Names the session that owns a note in the result. */
+  void reportOwner(String noteId) {
+    Entry claim = entries.get(Keys.note(noteId));
+    String owner = claim == null ? null : claim.getSession();
+    if (owner != null && !(success.isSetOwners() && success.getOwners().contains(owner))) {
+      success.addToOwners(owner);
+    }
   }
 
   Format format() {

@@ -197,6 +197,7 @@ final class TreeRules {
       return refusal;
     }
     for (String noteId : new TreeSet<>(notes)) {
+      batch.reportOwner(noteId);
       leaveFile(noteId, tree().path(noteId).orElseThrow());
       batch.delete(Keys.path(noteId));
       batch.delete(Keys.draft(noteId));

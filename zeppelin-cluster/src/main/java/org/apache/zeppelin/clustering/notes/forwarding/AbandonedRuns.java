@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -16,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,13 +56,12 @@ final class AbandonedRuns implements MetadataListener {
     }
     String noteId = key.substring(Keys.NOTE_PREFIX.length());
     String session = before.get().getValue().getNote().getOwnerSession();
-    try {
-      for (long millis : LOOK_AFTER_MILLIS) {
-        timer.schedule(
-            () -> executor.execute(() -> look(noteId, session)), millis, TimeUnit.MILLISECONDS);
-      }
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, note left to other servers note={}", noteId);
+    for (long millis : LOOK_AFTER_MILLIS) {
+      DaemonThreads.offer(
+          timer,
+          () -> executor.execute(() -> look(noteId, session)),
+          millis,
+          TimeUnit.MILLISECONDS);
     }
   }
 

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteUses;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
@@ -28,6 +30,7 @@ final class NoteRpc implements NoteCalls {
   private final String self;
   private final NoteOwners owners;
   private final NoteUses uses;
+  private final LocalNotes notes;
   private final BooleanSupplier ownStorage;
   private final RemoteBrowsers remoteBrowsers;
   private final BrowserInbox inbox;
@@ -41,6 +44,7 @@ final class NoteRpc implements NoteCalls {
       String self,
       NoteOwners owners,
       NoteUses uses,
+      LocalNotes notes,
       BooleanSupplier ownStorage,
       RemoteBrowsers remoteBrowsers,
       BrowserInbox inbox,
@@ -49,6 +53,7 @@ final class NoteRpc implements NoteCalls {
     this.self = self;
     this.owners = owners;
     this.uses = uses;
+    this.notes = notes;
     this.ownStorage = ownStorage;
     this.remoteBrowsers = remoteBrowsers;
     this.inbox = inbox;
@@ -135,6 +140,15 @@ final class NoteRpc implements NoteCalls {
     try {
       return owners.take(noteId);
     } catch (IOException e) {
+      throw new UnavailableException(e.getMessage());
+    }
+  }
+
+  @Override
+  public void followTree(long index) throws UnavailableException {
+    try {
+      notes.followed(index);
+    } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
     }
   }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -155,6 +154,7 @@ public final class OpenNotes implements AutoCloseable {
             servers.id(),
             owners,
             uses,
+            notes,
             () -> Format.hasOwnNotes(metadata.local().format().number()),
             remoteBrowsers,
             new BrowserInbox(views, visitEnds::repeat),
@@ -176,19 +176,11 @@ public final class OpenNotes implements AutoCloseable {
   }
 
   private void soon(Runnable work) {
-    try {
-      executor.execute(work);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, task dropped");
-    }
+    DaemonThreads.offer(executor, work);
   }
 
   private void later(Runnable work) {
-    try {
-      timer.schedule(work, LATER_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, task dropped");
-    }
+    DaemonThreads.offer(timer, work, LATER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Starts to follow the log. Call this before this server's session is opened. */

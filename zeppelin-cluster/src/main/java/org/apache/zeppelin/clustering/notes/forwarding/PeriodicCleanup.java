@@ -4,13 +4,13 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,11 +67,7 @@ final class PeriodicCleanup {
             start(timer, executor, pauseMillis);
           }
         };
-    try {
-      timer.schedule(begin, pauseMillis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, cleanup ends");
-    }
+    DaemonThreads.offer(timer, begin, pauseMillis, TimeUnit.MILLISECONDS);
   }
 
   void run() {

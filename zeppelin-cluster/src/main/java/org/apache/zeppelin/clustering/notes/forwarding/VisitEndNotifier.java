@@ -2,11 +2,11 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,11 +44,7 @@ final class VisitEndNotifier {
   }
 
   private void tell(String server, BrowserRef browser) {
-    try {
-      executor.execute(() -> call(server, browser));
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Server is stopping, visits end with its session");
-    }
+    DaemonThreads.offer(executor, () -> call(server, browser));
   }
 
   private void call(String server, BrowserRef browser) {

@@ -21,11 +21,16 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Commits users' changes of the tree of notes. Each is one request, which the state machine applies
@@ -36,15 +41,19 @@ import org.apache.zeppelin.clustering.servers.Servers;
  */
 public final class ClusterTree {
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(ClusterTree.class);
+
   /** A new cluster raises its format after the first heartbeats of all servers. */
   private static final long FORMAT_WAIT_MILLIS = 4_000;
 
   private static final long LISTING_WAIT_MILLIS = 10_000;
   private static final long POLL_MILLIS = 50;
   private static final long SESSION_WAIT_MILLIS = 4_000;
+  private static final long CALL_MILLIS = 1_000;
 
   private final Metadata metadata;
   private final Servers servers;
+  private final Peers peers;
   private final TreeFollower follower;
   private final OpenNotes openNotes;
   private final RetryingWriter retryingWriter;
@@ -56,12 +65,14 @@ public final class ClusterTree {
   public ClusterTree(
       Metadata metadata,
       Servers servers,
+      Peers peers,
       TreeFollower follower,
       OpenNotes openNotes,
       RetryingWriter retryingWriter,
       int maxNotes) {
     this.metadata = metadata;
     this.servers = servers;
+    this.peers = peers;
     this.follower = follower;
     this.openNotes = openNotes;
     this.retryingWriter = retryingWriter;
@@ -141,7 +152,11 @@ public final class ClusterTree {
   private void commit(TreeCommand change) throws IOException {
     List<Command> commands = List.of(EntryCommands.requireSession(session()), Command.tree(change));
     try {
-      follow(Blocking.await(metadata.commit(commands)));
+      Result result = Blocking.await(metadata.commit(commands));
+      follow(result);
+      if (result.isSetOwners()) {
+        awaitOwners(result);
+      }
     } catch (MetadataUnavailableException e) {
       throw new IOException(
           "The list of notes may have been changed. Check it before you try again: "
@@ -149,6 +164,34 @@ public final class ClusterTree {
           e);
     } catch (MetadataException e) {
       throw unchangeable(e.getMessage());
+    }
+  }
+
+  /**
+   * An owner answers reads without the leader, so it must know of a removal before the user does.
+   * Within the timeout of its session, it loses its lease or hears from the leader.
+   */
+  private void awaitOwners(Result removal) {
+    long begin = System.nanoTime();
+    for (String id : removal.getOwners()) {
+      Optional<Session> owner = metadata.local().session(id);
+      if (owner.isEmpty() || owner.get().getOwner().equals(servers.id())) {
+        continue;
+      }
+      long limit = TimeUnit.MILLISECONDS.toNanos(owner.get().getTimeoutMillis());
+      try {
+        peers.callUntilAnswered(
+            owner.get().getOwner(),
+            CALL_MILLIS,
+            "Removal of notes",
+            () -> peers.sessionOpen(id) && System.nanoTime() - begin < limit,
+            client -> {
+              client.followTree(removal.getIndex());
+              return true;
+            });
+      } catch (TException e) {
+        LOGGER.warn("Removal of notes not confirmed server={}", owner.get().getOwner(), e);
+      }
     }
   }
 

@@ -2,11 +2,11 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.UncheckedIOException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,11 +76,7 @@ public final class NoteListSender {
   }
 
   private void schedule(long delayNanos) {
-    try {
-      executor.schedule(this::run, delayNanos, TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("List of notes not sent to browsers because this server stops");
-    }
+    DaemonThreads.offer(executor, this::run, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   private void run() {

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import java.io.IOException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -44,11 +43,7 @@ public final class NoteCleanup implements AutoCloseable {
     if (cleaning.isSet()) {
       return false;
     }
-    try {
-      executor.execute(() -> cleaning.run(() -> clean(interpreters, note, user)));
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Removed note not cleaned up, server stops note={}", note.getId());
-    }
+    DaemonThreads.offer(executor, () -> cleaning.run(() -> clean(interpreters, note, user)));
     return true;
   }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -231,11 +230,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
    * indexes would fill with such notes, and a search returns only the best hits.
    */
   private void removed(String noteId) {
-    try {
-      indexing.execute(() -> removeFromIndex(noteId));
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Note not removed from the index, server stops note={}", noteId);
-    }
+    DaemonThreads.offer(indexing, () -> removeFromIndex(noteId));
   }
 
   private void removeFromIndex(String noteId) {
@@ -266,11 +261,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   }
 
   private void indexLater(String noteId) {
-    try {
-      indexing.execute(() -> index(noteId));
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Note not indexed, server stops note={}", noteId);
-    }
+    DaemonThreads.offer(indexing, () -> index(noteId));
   }
 
   /** Indexes a note of this server whose whole text is new. Does not block. */

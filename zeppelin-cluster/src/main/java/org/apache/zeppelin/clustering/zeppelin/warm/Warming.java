@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -374,11 +373,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
             LOGGER.info("Wishes for warm processes not collected: {}", e.toString());
           }
         };
-    try {
-      collecting.schedule(quiet, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOGGER.debug("Nothing is warmed while the server stops", e);
-    }
+    DaemonThreads.offer(collecting, quiet, millis, TimeUnit.MILLISECONDS);
   }
 
   @Override

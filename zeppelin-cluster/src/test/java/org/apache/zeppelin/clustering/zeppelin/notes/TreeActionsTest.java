@@ -125,7 +125,9 @@ public class TreeActionsTest {
     store = spy(directory.files);
     doReturn(false).when(store).areFenced();
     files = new SharedFiles(metadata, follower, listing, openNotes, store, Runnable::run);
-    ClusterTree tree = new ClusterTree(metadata, servers, follower, openNotes, retrying, MAX_NOTES);
+    ClusterTree tree =
+        new ClusterTree(
+            metadata, servers, mock(Peers.class), follower, openNotes, retrying, MAX_NOTES);
     actions = new TreeActions(local, tree, Optional.of(files), storage, member);
   }
 
