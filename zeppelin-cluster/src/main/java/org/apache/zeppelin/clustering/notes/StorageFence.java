@@ -13,11 +13,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -55,6 +57,11 @@ public final class StorageFence {
   /** Empty if all storages reject the files of ended sessions themselves. */
   private volatile Optional<Predicate<String>> confirmation = Optional.empty();
 
+  /** Null if the storage whose listing counts is no directory. Guarded by this. */
+  private Path first;
+
+  private BiPredicate<String, String> hasFile;
+
   public StorageFence(Metadata metadata) {
     this.metadata = metadata;
   }
@@ -62,6 +69,16 @@ public final class StorageFence {
   /** Adds a folder of notes. Call this before this server's first session. */
   public void add(Path storage) {
     storages.add(storage);
+  }
+
+  /**
+   * Admits no session while the folder whose listing counts is not mounted.
+   *
+   * @param exists whether the note with that id has its file at that path
+   */
+  public synchronized void requireMounted(Path storage, BiPredicate<String, String> exists) {
+    first = storage;
+    hasFile = exists;
   }
 
   /**
@@ -96,9 +113,9 @@ public final class StorageFence {
   synchronized void admit(String session) throws IOException {
     // A second attempt could create the directory after the session has ended.
     if (!admitted.contains(session)) {
-      if (admitted.isEmpty() && seemUnmounted()) {
+      if (admitted.isEmpty() && seemsUnmounted()) {
         throw new IOException(
-            "The directory of notes is empty, but the cluster has notes. Mount it. To go on without"
+            "The directory of notes lacks most notes of the cluster. Mount it. To go on without"
                 + " these notes, create the folder "
                 + DIRECTORY
                 + " in it");
@@ -116,16 +133,15 @@ public final class StorageFence {
     }
   }
 
-  /** Zeppelin creates a missing directory, and a Git repository in it. */
-  private boolean seemUnmounted() throws IOException {
-    for (Path storage : storages) {
-      for (Path entry : entries(storage)) {
-        if (entry.endsWith(DIRECTORY) || !entry.getFileName().toString().startsWith(".")) {
-          return false;
-        }
-      }
+  /** The mount point need not be empty: Zeppelin ships with notes. */
+  private boolean seemsUnmounted() {
+    if (first == null || Files.isDirectory(first.resolve(DIRECTORY))) {
+      return false;
     }
-    return !storages.isEmpty() && metadata.local().notes().size() > 0;
+    Map<String, String> notes = metadata.local().notes().in("/");
+    long found =
+        notes.entrySet().stream().filter(n -> hasFile.test(n.getKey(), n.getValue())).count();
+    return 2 * found < notes.size();
   }
 
   /**

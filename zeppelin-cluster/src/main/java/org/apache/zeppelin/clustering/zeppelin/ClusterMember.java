@@ -261,7 +261,13 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             services, zeppelin, known, storage, openNotes.owners(), gateways.rights, subscriptions);
     this.search =
         new SearchPages(
-            services, zeppelin, known, openNotes, gateways.searchIndex::get, gateways.indexWrites);
+            services,
+            zeppelin,
+            known,
+            openNotes,
+            gateways.searchIndex::get,
+            gateways.indexWrites,
+            tree.follower()::catchUp);
     this.imports =
         gateways
             .own

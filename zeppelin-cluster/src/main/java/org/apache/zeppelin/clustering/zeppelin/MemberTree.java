@@ -64,6 +64,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   /** True when the notes that the storage had at the start are in the tree. */
   private boolean loaded;
 
+  private String reported;
+
   /**
    * @param member not called before {@link #connect}
    */
@@ -136,7 +138,10 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
         loaded = true;
       }
     } catch (IOException | MetadataException e) {
-      LOGGER.info("Tree of notes not compared with the storage, retrying reason={}", e.toString());
+      if (!e.toString().equals(reported)) {
+        reported = e.toString();
+        LOGGER.warn("Tree of notes not compared with the storage, retrying reason={}", reported);
+      }
     }
   }
 

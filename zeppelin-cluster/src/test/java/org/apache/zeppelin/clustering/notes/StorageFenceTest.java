@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.junit.Before;
 import org.junit.Rule;
@@ -61,7 +60,6 @@ public class StorageFenceTest {
                       .map(id -> new Session(id, "server", 1_000, 1))
                       .collect(Collectors.toList());
               Mockito.when(view.sessions()).thenReturn(open);
-              Mockito.when(view.notes()).thenReturn(MetadataState.empty().notes());
               return view;
             });
     Mockito.when(metadata.get(Mockito.anyString()))

@@ -169,7 +169,7 @@ public final class ClusterTree {
 
   /**
    * An owner answers reads without the leader, so it must know of a removal before the user does.
-   * Within the timeout of its session, it loses its lease or hears from the leader.
+   * One that is cut off loses its lease within the timeout of its session.
    */
   private void awaitOwners(Result removal) {
     long begin = System.nanoTime();

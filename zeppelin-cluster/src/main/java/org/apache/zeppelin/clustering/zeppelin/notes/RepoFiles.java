@@ -43,6 +43,7 @@ public final class RepoFiles implements FileStore {
 
   private final StorageFence fence;
   private final Map<NotebookRepo, FileObject> directories = new ConcurrentHashMap<>();
+  private final Map<NotebookRepo, Path> roots = new ConcurrentHashMap<>();
   private final Map<NotebookRepo, Git> histories = new ConcurrentHashMap<>();
   private volatile List<NotebookRepo> storages = List.of();
 
@@ -58,13 +59,18 @@ public final class RepoFiles implements FileStore {
 
   /** Call this when a storage has found its directory on this machine. */
   public void addDirectory(NotebookRepo storage, FileObject root) throws IOException {
-    fence.add(local(root).orElseThrow());
+    roots.put(storage, local(root).orElseThrow());
+    fence.add(roots.get(storage));
     directories.put(storage, root);
   }
 
   /** Call this when Zeppelin has opened its storages. The first one counts. */
   public void opened(List<NotebookRepo> all) {
     storages = List.copyOf(all);
+    all.stream()
+        .findFirst()
+        .map(roots::get)
+        .ifPresent(root -> fence.requireMounted(root, this::exists));
   }
 
   @Override
@@ -139,6 +145,10 @@ public final class RepoFiles implements FileStore {
       try {
         complete &= move(second, session, move);
       } catch (IOException | RuntimeException e) {
+        if (move.to().isEmpty()) {
+          // Without another attempt, a comparison of the storages would bring the note back.
+          throw e;
+        }
         // Saves need only the first storage.
         LOGGER.warn("Note not moved in the second storage note={}", move.noteId(), e);
         complete = false;
@@ -163,7 +173,7 @@ public final class RepoFiles implements FileStore {
     }
     for (String place : places) {
       if (directory) {
-        Path root = local(directories.get(storage)).orElseThrow();
+        Path root = roots.get(storage);
         Path to = move.to().isPresent() ? file(storage, noteId, move.to().get()) : null;
         fence.move(session, root, file(storage, noteId, place), Optional.ofNullable(to));
       } else if (move.to().isPresent()) {
@@ -191,7 +201,7 @@ public final class RepoFiles implements FileStore {
   }
 
   private synchronized void commit(NotebookRepo storage, List<Move> moves) throws IOException {
-    Path root = local(directories.get(storage)).orElseThrow();
+    Path root = roots.get(storage);
     List<String> added = new ArrayList<>();
     List<String> removed = new ArrayList<>();
     List<String> lines = new ArrayList<>();

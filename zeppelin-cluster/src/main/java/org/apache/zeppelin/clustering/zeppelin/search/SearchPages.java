@@ -70,9 +70,11 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   private final Authorities authorities;
   private final UnownedNotes unowned;
   private final IndexFollower follower;
+  private final Runnable catchUp;
 
   /**
    * @param index supplies Zeppelin's index; null until it exists, and when search is disabled
+   * @param catchUp gives the list of notes all committed changes
    */
   public SearchPages(
       ClusterServices services,
@@ -80,7 +82,9 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       NoteManager notes,
       OpenNotes open,
       Supplier<SearchService> index,
-      IndexWrites writes) {
+      IndexWrites writes,
+      Runnable catchUp) {
+    this.catchUp = catchUp;
     this.services = services;
     this.zeppelin = zeppelin;
     this.notes = notes;
@@ -173,6 +177,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
                     "Search index of a server not searched, no answer server={}", other, e));
     answers.put(self, search(query));
     List<Map<String, String>> all = new ArrayList<>();
+    // With a shared storage, a removed note still has its permissions.
+    catchUp.run();
     Map<String, String> known = notes.getNotesInfo();
     // Hits for unknown notes are dropped, because Zeppelin treats such notes as readable for all
     // users.

@@ -199,7 +199,6 @@ public class StorageListingTest {
 
   @Test
   public void aDraftStaysWithAndWithoutAFile() throws IOException {
-    folder.newFolder(StorageFence.DIRECTORY);
     for (String noteId : List.of("1", "2")) {
       metadata.apply(
           new TreeCommand(TreeStep.DRAFT, noteId)
@@ -265,20 +264,6 @@ public class StorageListingTest {
     Files.move(root.resolve(StorageFence.DIRECTORY), root.resolve("elsewhere"));
     assertThrows(IOException.class, () -> reload(Map.of()));
     assertEquals(Map.of("1", "/x"), metadata.paths());
-  }
-
-  @Test
-  public void aStartWithoutTheMountRemovesNoNoteUntilAnAdministratorAgrees() throws IOException {
-    metadata.addNote("1", "/x");
-    folder.newFolder(".git");
-
-    String refusal = assertThrows(IOException.class, listing::reload).getMessage();
-    assertTrue(refusal, refusal.contains("Mount it"));
-    assertEquals(Map.of("1", "/x"), metadata.paths());
-
-    folder.newFolder(StorageFence.DIRECTORY);
-    listing.reload();
-    assertEquals(Map.of(), metadata.paths());
   }
 
   @Test

@@ -4,11 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -237,5 +240,51 @@ public class RepoFilesTest {
     follow(move("1", "/y", "/x"));
     assertEquals(Map.of("/y_1", "text"), directory.texts());
     verify(remote).move("1", "/x", "/y", USER);
+  }
+
+  @Test
+  public void aDirectoryWithoutMostNotesCountsAsUnmountedUntilAnAdministratorAgrees()
+      throws IOException {
+    List.of("1", "2", "3").forEach(noteId -> metadata.addNote(noteId, "/" + noteId + "/x"));
+    directory.write("1", "/1/x", "a tutorial that Zeppelin ships with");
+
+    String refusal =
+        assertThrows(IOException.class, () -> directory.fence.require(SESSION)).getMessage();
+    assertTrue(refusal, refusal.contains("Mount it"));
+
+    folder.newFolder(StorageFence.DIRECTORY);
+    directory.fence.require(SESSION);
+  }
+
+  @Test
+  public void aCopyOfTheNotesAndANewSecondDirectoryAreAccepted() throws IOException {
+    metadata.addNote("1", "/x");
+    StorageFence second = new StorageFence(metadata);
+    RepoFiles both = new RepoFiles(second);
+    Path empty = folder.newFolder(".second").toPath();
+    both.addDirectory(storage, VFS.getManager().resolveFile(empty.toUri()));
+    both.opened(List.of(remote, storage));
+    directory.write("1", "/x", "text");
+
+    second.require(SESSION);
+    directory.fence.require(SESSION);
+
+    for (Path root : List.of(empty, directory.root)) {
+      assertTrue(Files.exists(root.resolve(StorageFence.DIRECTORY).resolve(SESSION)));
+    }
+  }
+
+  @Test
+  public void aRemovalFailsUntilTheSecondStorageHasLostTheNoteToo() throws IOException {
+    files.opened(List.of(storage, remote));
+    directory.write("1", "/x", "text");
+    when(remote.get("1", "/x", USER)).thenReturn(mock(Note.class));
+    doThrow(new IOException("down")).doNothing().when(remote).remove("1", "/x", USER);
+
+    assertThrows(IOException.class, () -> files.move(SESSION, move("1", null, "/x")));
+    files.move(SESSION, move("1", null, "/x"));
+
+    verify(remote, times(2)).remove("1", "/x", USER);
+    assertEquals(Map.of(), directory.texts());
   }
 }
