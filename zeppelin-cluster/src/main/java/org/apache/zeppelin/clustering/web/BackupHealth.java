@@ -8,7 +8,7 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** Tells administrators about the backups and the plain copy of one server. Pure functions. */
+/** Tells administrators about backups, the plain copy and the Git mirror. Pure functions. */
 final class BackupHealth {
 
   private BackupHealth() {}
@@ -60,5 +60,28 @@ final class BackupHealth {
         "The plain copy of the notes on " + server + " is not complete.",
         "Users do not notice this. The first error is " + problem + ".",
         "Check zeppelin.cluster.notes.copy.dir and the log of " + server + ".");
+  }
+
+  /**
+   * @param delay empty before the first push
+   * @param server name of the server that made the last attempt
+   * @param failure of the last attempt; empty if there was none
+   */
+  static Statement mirror(Optional<Duration> delay, String server, String failure) {
+    String title =
+        delay
+            .map(time -> "The Git mirror was up to date " + Words.time(time) + " ago.")
+            .orElse("The Git mirror is not complete yet.");
+    return failure.isEmpty()
+        ? Statement.of(
+            delay.isPresent() ? Level.OK : Level.INFO,
+            title,
+            (delay.isPresent() ? server + " pushes. " : "")
+                + "Readers of the remote see all notes, also private ones.")
+        : Statement.of(
+            Level.WARNING,
+            title,
+            "The last attempt has failed on " + server + ". " + failure + ".",
+            "Check the remote, and the settings zeppelin.cluster.mirror.* on " + server + ".");
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import static org.apache.zeppelin.clustering.web.SessionEntries.id;
 import static org.apache.zeppelin.clustering.web.SessionEntries.value;
 
 import com.google.gson.Gson;
@@ -9,12 +10,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
@@ -23,8 +24,10 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,25 +42,14 @@ public final class ClientSessions implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClientSessions.class);
   private static final String PATH = "session";
+  private static final String NOBODY = "anonymous";
   private static final Gson GSON = new Gson();
 
+  private final Metadata metadata;
   private final SessionEntries entries;
-  private final Rights rights;
+  private final Permitted rights;
   private final Zeppelin zeppelin;
-  private final SessionRemoval removal;
-
-  /** Checks users' rights to notes. */
-  public interface Rights {
-
-    /**
-     * Returns the notes to which the user has the right.
-     *
-     * @param names the user's name and roles
-     * @throws IOException if this server cannot read the permissions
-     */
-    Collection<String> allowed(Right right, Collection<String> noteIds, Set<String> names)
-        throws IOException;
-  }
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-client-sessions");
 
   /** The calls to Zeppelin that sessions need. */
   public interface Zeppelin {
@@ -81,11 +73,11 @@ public final class ClientSessions implements AutoCloseable {
     void stop(String interpreterGroupId) throws IOException;
   }
 
-  public ClientSessions(Metadata metadata, Rights rights, Zeppelin zeppelin) {
+  public ClientSessions(Metadata metadata, Permitted rights, Zeppelin zeppelin) {
+    this.metadata = metadata;
     this.entries = new SessionEntries(metadata);
     this.rights = rights;
     this.zeppelin = zeppelin;
-    this.removal = new SessionRemoval(entries, () -> metadata.status().leading(), zeppelin);
   }
 
   /**
@@ -94,7 +86,8 @@ public final class ClientSessions implements AutoCloseable {
    * @param checkMillis time between two checks
    */
   public void start(long checkMillis) {
-    removal.start(checkMillis);
+    DaemonThreads.repeat(
+        timer, this::removeStopped, checkMillis, checkMillis, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -203,16 +196,10 @@ public final class ClientSessions implements AutoCloseable {
   private List<Entry> readable(List<Entry> sessions, Asker asker) throws IOException {
     List<String> notes =
         sessions.stream().map(e -> value(e).getNoteId()).collect(Collectors.toList());
-    Collection<String> allowed = rights.allowed(Right.READ, notes, names(asker));
+    Collection<String> allowed = rights.allowed(Right.READ, notes, Rights.names(asker));
     return sessions.stream()
         .filter(e -> allowed.contains(value(e).getNoteId()))
         .collect(Collectors.toList());
-  }
-
-  private static Set<String> names(Asker asker) {
-    Set<String> names = new HashSet<>(asker.roles());
-    names.add(asker.name());
-    return names;
   }
 
   private Answer stop(String id, Asker asker) throws IOException {
@@ -223,13 +210,50 @@ public final class ClientSessions implements AutoCloseable {
       return answer(500, "INTERNAL_SERVER_ERROR", unknown(id), null);
     }
     String noteId = value(session.get()).getNoteId();
-    if (owned && rights.allowed(Right.OWN, List.of(noteId), names(asker)).isEmpty()) {
+    if (owned && rights.allowed(Right.OWN, List.of(noteId), Rights.names(asker)).isEmpty()) {
       String refusal =
           "Session " + id + " was not stopped: user " + asker.name() + " does not own it";
       return answer(403, "FORBIDDEN", refusal, null);
     }
-    removal.remove(session.get(), asker.name());
+    remove(session.get(), asker.name());
     return answer(200, "OK", id, null);
+  }
+
+  /** Removes a session with its process and its note. */
+  private void remove(Entry session, String user) throws IOException {
+    String id = id(session);
+    zeppelin.stop(id);
+    Answer removed = zeppelin.ask(user, "DELETE", "notebook/" + value(session).getNoteId(), "");
+    if (removed.status() != 200 && removed.status() != 404) {
+      throw new IOException("The note of session " + id + " was not removed: " + removed.json());
+    }
+    entries.remove(session);
+    LOGGER.info("Client session removed session={} user={}", id, user);
+  }
+
+  /** The leader removes the sessions whose process has ended or whose note was removed. */
+  private void removeStopped() {
+    try {
+      if (metadata.status().leading()) {
+        entries.list("").forEach(this::removeIfStopped);
+      }
+    } catch (MetadataException e) {
+      LOGGER.warn("Client sessions not checked", e);
+    }
+  }
+
+  private void removeIfStopped(Entry session) {
+    try {
+      MetadataView now = entries.view();
+      Optional<Entry> permission = now.get(Keys.permission(value(session).getNoteId()));
+      if (!entries.hasNote(session) || entries.json(session, now).stopped()) {
+        List<String> owners =
+            permission.map(p -> p.getValue().getPermission().getOwners()).orElse(List.of());
+        remove(session, owners.isEmpty() ? NOBODY : owners.get(0));
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Stopped client session not removed session={}", id(session), e);
+    }
   }
 
   private static Answer answer(int status, String name, String message, Object body) {
@@ -246,6 +270,6 @@ public final class ClientSessions implements AutoCloseable {
 
   @Override
   public void close() {
-    removal.close();
+    timer.shutdownNow();
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
  */
 public final class ClusterApi {
 
+  private static final Gson GSON = new Gson();
   private static final String ALL = "all";
   private static final double THOUSAND = 1_000.0;
   private static final double GIBIBYTE = 1024.0 * 1024 * 1024;
@@ -54,8 +55,7 @@ public final class ClusterApi {
    */
   Optional<Object> answerUser(String path, Asker user) throws IOException {
     if (path.equals("notes")) {
-      Set<String> names = new HashSet<>(user.roles());
-      names.add(user.name());
+      Set<String> names = Rights.names(user);
       Map<String, NoteJson> notes =
           notes().stream().collect(Collectors.toMap(note -> note.id, NoteJson::withoutOwner));
       notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
@@ -143,14 +143,21 @@ public final class ClusterApi {
   }
 
   private static JsonObject node(ServerJson server, List<ProcessJson> processes) {
-    return NodeJson.of(
-        server,
-        ratio(server.cpuUsed / THOUSAND, server.cpuCapacity / THOUSAND, ""),
-        ratio(server.memoryUsed / GIBIBYTE, server.memoryCapacity / GIBIBYTE, "GB"),
+    String cpu = ratio(server.cpuUsed / THOUSAND, server.cpuCapacity / THOUSAND, "");
+    String memory = ratio(server.memoryUsed / GIBIBYTE, server.memoryCapacity / GIBIBYTE, "GB");
+    List<String> groups =
         processes.stream()
             .filter(p -> p.server.equals(server.id))
             .map(p -> p.interpreterGroupId)
-            .collect(Collectors.toList()));
+            .collect(Collectors.toList());
+    JsonObject properties = new JsonObject();
+    properties.addProperty("CPU_USED / CPU_CAPACITY", cpu);
+    properties.addProperty("MEMORY_USED / MEMORY_CAPACITY", memory);
+    properties.addProperty("STATUS", server.state);
+    properties.addProperty("SERVER_START_TIME", server.startTime);
+    properties.addProperty("LATEST_HEARTBEAT", server.heartbeat);
+    properties.add("INTP_PROCESS_LIST", GSON.toJsonTree(groups));
+    return node(server.id, properties);
   }
 
   private static String ratio(double used, double capacity, String unit) {
@@ -167,7 +174,25 @@ public final class ClusterApi {
             process ->
                 interpreterGroupId.equals(ALL)
                     || interpreterGroupId.equals(process.interpreterGroupId))
-        .map(NodeJson::of)
+        .map(ClusterApi::node)
         .collect(Collectors.toList());
+  }
+
+  private static JsonObject node(ProcessJson process) {
+    JsonObject properties = new JsonObject();
+    properties.addProperty("INTP_PROCESS_NAME", process.interpreterGroupId);
+    properties.addProperty("INTP_TSERVER_HOST", process.host);
+    properties.addProperty("INTP_TSERVER_PORT", process.port);
+    properties.addProperty("STATUS", process.state);
+    properties.addProperty("INTP_START_TIME", process.startTime);
+    properties.addProperty("LATEST_HEARTBEAT", process.heartbeat);
+    return node(process.server, properties);
+  }
+
+  private static JsonObject node(String name, JsonObject properties) {
+    JsonObject node = new JsonObject();
+    node.addProperty("NODE_NAME", name);
+    node.add("properties", properties);
+    return node;
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
@@ -57,6 +58,13 @@ public final class Rights {
   /** Returns whether the user may view and change everything. */
   boolean administers(Asker asker) {
     return !asker.hasToLogIn() || asker.roles().contains(adminRole);
+  }
+
+  /** Returns the user's name and roles. */
+  static Set<String> names(Asker asker) {
+    Set<String> names = new HashSet<>(asker.roles());
+    names.add(asker.name());
+    return names;
   }
 
   /** Returns the administrator as the subject of a sentence for other users. */

@@ -156,8 +156,7 @@ public final class RunRequests {
 
     Call(Asker asker, boolean admin) {
       this.user = asker.name();
-      this.names = new HashSet<>(asker.roles());
-      this.names.add(user);
+      this.names = Rights.names(asker);
       this.admin = admin;
     }
 

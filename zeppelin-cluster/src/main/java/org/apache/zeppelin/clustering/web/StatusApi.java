@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,11 +20,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -137,7 +141,7 @@ public final class StatusApi {
             mirror -> {
               GitMirror.State last = mirror.state();
               String server = names.getOrDefault(last.server(), last.server());
-              all.add(MirrorHealth.of(mirror.delay(), server, last.failure()));
+              all.add(BackupHealth.mirror(mirror.delay(), server, last.failure()));
             });
     if (all.stream().anyMatch(statement -> statement.level() == Statement.Level.WARNING)) {
       all.removeIf(
@@ -171,7 +175,7 @@ public final class StatusApi {
     List<Statement> health =
         new ArrayList<>(
             Health.of(
-                HealthSource.of(
+                HealthInput.of(
                     status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now),
                 install.of(status.metadata(), members)));
     if (!raft.foreign().isEmpty()) {
@@ -185,7 +189,7 @@ public final class StatusApi {
         "health", GSON.toJsonTree(admin ? withBackups(health, names, now) : withoutSteps(health)));
     if (admin) {
       body.addProperty("server", servers.id());
-      body.add("servers", StatusServers.of(status, raft.members(), unreachable, timeline, now));
+      body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
       body.add("unused", lists.unused());
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
@@ -218,15 +222,13 @@ public final class StatusApi {
         .flatMap(load -> load.getDetails().getProcesses().values().stream())
         .filter(ProcessDetails::isSetNoteIds)
         .forEach(process -> noteIds.addAll(process.getNoteIds()));
-    Set<String> names = new HashSet<>(asker.roles());
-    names.add(asker.name());
-    return new Viewer(asker.name(), false, readable(noteIds, names, status));
+    return new Viewer(asker.name(), false, readable(noteIds, Rights.names(asker), status));
   }
 
   private Collection<String> readable(
       Set<String> noteIds, Set<String> names, ClusterStatus status) {
     if (!status.majority()) {
-      return KnownReaders.readable(status.metadata(), noteIds, names);
+      return knownReadable(status.metadata(), noteIds, names);
     }
     try {
       return readers.allowed(Right.READ, noteIds, names);
@@ -234,5 +236,26 @@ public final class StatusApi {
       // The majority was lost in this moment. The next answer has the last known state.
       return List.of();
     }
+  }
+
+  /**
+   * Selects the notes that a user could read at the time of a state of the metadata. Used only to
+   * show this same state while the latest permissions cannot be read.
+   */
+  private static Collection<String> knownReadable(
+      MetadataView view, Collection<String> noteIds, Set<String> names) {
+    return noteIds.stream()
+        .filter(
+            id ->
+                view.read(Keys.permission(id), e -> mayRead(e.getValue().getPermission(), names))
+                    .orElse(false))
+        .collect(Collectors.toList());
+  }
+
+  /** An empty list of readers allows everybody. */
+  private static boolean mayRead(PermissionEntry note, Set<String> names) {
+    return note.getReaders().isEmpty()
+        || Stream.of(note.getReaders(), note.getRunners(), note.getWriters(), note.getOwners())
+            .anyMatch((List<String> allowed) -> !Collections.disjoint(allowed, names));
   }
 }

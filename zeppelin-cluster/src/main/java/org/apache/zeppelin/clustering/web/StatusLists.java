@@ -16,11 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.RemainingWork;
+import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.wire.NoteDetails;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
@@ -28,10 +32,14 @@ import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.servers.wire.StartObstacle;
 import org.apache.zeppelin.clustering.servers.wire.WaitingStart;
 
-/** The processes, waiting starts and notes in the answer to {@code GET /api/cluster/status}. */
+/**
+ * The servers, processes, waiting starts and notes in the answer to {@code GET
+ * /api/cluster/status}.
+ */
 final class StatusLists {
 
   private static final Gson GSON = new Gson();
+  private static final double THOUSANDTHS = 1_000;
   private static final NoteDetails UNUSED = new NoteDetails(0, 0);
 
   /** Fields that name servers and machines. */
@@ -47,6 +55,57 @@ final class StatusLists {
   StatusLists(ClusterStatus status, Viewer viewer) {
     this.status = status;
     this.viewer = viewer;
+  }
+
+  /**
+   * @param unreachable members that the answering server cannot reach
+   * @param nowMillis wall clock
+   */
+  JsonArray servers(
+      Membership members, Set<String> unreachable, Timeline timeline, long nowMillis) {
+    RemainingWork work = RemainingWork.of(status.metadata());
+    JsonArray all = new JsonArray();
+    for (ServerView server : status.servers()) {
+      JsonObject json =
+          GSON.toJsonTree(new ServerJson(server, members, Optional.of(work))).getAsJsonObject();
+      if (!HealthInput.answers(server, status.majority(), unreachable)) {
+        json.addProperty("state", ServerState.OFFLINE.name());
+        long since = timeline.silentSince(server.id()).orElseGet(() -> last(server, nowMillis));
+        json.addProperty("since", ClusterApi.time(since));
+      }
+      if (!server.release().isEmpty()) {
+        json.addProperty("release", server.release());
+      }
+      json.addProperty("noteCount", work.notes(server.id()));
+      status.loads().stream()
+          .filter(load -> load.getServer().equals(server.id()))
+          .forEach(load -> add(json, load));
+      all.add(json);
+    }
+    return all;
+  }
+
+  /**
+   * Returns when a server with a session last answered; 0 if unknown. Without a majority, no
+   * session ends. The last load that this server has received can be much older than the outage.
+   */
+  private long last(ServerView server, long nowMillis) {
+    return status.majority()
+        ? server.heartbeatMillis()
+        : status.age().map(age -> nowMillis - age.toMillis()).orElse(0L);
+  }
+
+  /** Adds what servers of older releases do not report. */
+  private static void add(JsonObject json, ServerLoad load) {
+    if (load.isSetDetails() && load.getDetails().isSetDiskCapacity()) {
+      json.addProperty("diskFree", load.getDetails().getDiskFree());
+      json.addProperty("diskCapacity", load.getDetails().getDiskCapacity());
+    }
+    if (load.isSetCpuSamples()) {
+      JsonArray samples = new JsonArray();
+      load.getCpuSamples().forEach(sample -> samples.add(sample / THOUSANDTHS));
+      json.add("cpuSamples", samples);
+    }
   }
 
   JsonArray processes() {

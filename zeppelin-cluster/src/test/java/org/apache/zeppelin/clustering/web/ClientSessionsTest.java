@@ -43,7 +43,7 @@ public class ClientSessionsTest {
 
   private final Metadata metadata = mock(Metadata.class);
   private final InMemoryMetadata applied = new InMemoryMetadata(Format.TREE);
-  private final ClientSessions.Rights rights = mock(ClientSessions.Rights.class);
+  private final Permitted rights = mock(Permitted.class);
   private final ClientSessions.Zeppelin zeppelin = mock(ClientSessions.Zeppelin.class);
   private final ClientSessions sessions = new ClientSessions(metadata, rights, zeppelin);
 
