@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.cli.client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -25,7 +27,9 @@ public final class ClusterClient {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
 
-  private final Addresses addresses;
+  /** The URLs of the known servers. The one that answered last is the first. */
+  private final List<URI> urls = new ArrayList<>();
+
   private final Transport transport;
 
   /**
@@ -33,7 +37,7 @@ public final class ClusterClient {
    * @param http with a connect timeout, without redirects
    */
   public ClusterClient(List<URI> servers, HttpClient http, Login login) {
-    this.addresses = new Addresses(servers);
+    servers.forEach(this::add);
     this.transport = new Transport(http, login);
   }
 
@@ -55,22 +59,22 @@ public final class ClusterClient {
   public Answer get(String path) throws CommandException, InterruptedException {
     List<String> failures = new ArrayList<>();
     HttpResponse<String> unavailable = null;
-    for (URI server : addresses.all()) {
+    for (URI server : List.copyOf(urls)) {
       try {
         HttpResponse<String> response =
             transport.send(server, "GET", "cluster/" + path, "", READ_TIMEOUT);
-        if (Responses.isUnavailable(response)) {
+        if (isUnavailable(response)) {
           unavailable = response;
           continue;
         }
-        addresses.prefer(server);
-        return Responses.answer(server, response);
+        prefer(server);
+        return answer(server, response);
       } catch (IOException e) {
         failures.add(server + " " + reason(e));
       }
     }
     if (unavailable != null) {
-      return Responses.answer(addresses.first(), unavailable);
+      return answer(urls.get(0), unavailable);
     }
     throw unreachable(failures);
   }
@@ -78,13 +82,46 @@ public final class ClusterClient {
   /** Returns the list of servers, and remembers their URLs. */
   public List<Json> servers() throws CommandException, InterruptedException {
     List<Json> servers = get("servers").body().items();
-    addresses.learn(servers);
+    servers.forEach(server -> url(server).ifPresent(this::add));
     return servers;
+  }
+
+  /**
+   * The URL has the scheme and the path of the first one. Empty if the server has never joined, or
+   * if its host is no valid part of a URL.
+   */
+  private Optional<URI> url(Json server) {
+    long port = server.get("port").number();
+    try {
+      URI url =
+          new URI(
+              urls.get(0).getScheme(),
+              null,
+              server.get("host").text(),
+              (int) port,
+              urls.get(0).getPath(),
+              null,
+              null);
+      return port > 0 ? Optional.of(url) : Optional.empty();
+    } catch (URISyntaxException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void prefer(URI url) {
+    urls.remove(url);
+    urls.add(0, url);
+  }
+
+  private void add(URI url) {
+    if (!urls.contains(url)) {
+      urls.add(url);
+    }
   }
 
   /** Sends a request that changes something. */
   public Answer post(String path, Json body) throws CommandException, InterruptedException {
-    return act("POST", path, body.toString(), ACTION_TIMEOUT, addresses.all());
+    return act("POST", path, body.toString(), ACTION_TIMEOUT, List.copyOf(urls));
   }
 
   /**
@@ -92,11 +129,11 @@ public final class ClusterClient {
    */
   public Answer postToFirst(String path, Json body, Duration timeout)
       throws CommandException, InterruptedException {
-    return act("POST", path, body.toString(), timeout, List.of(addresses.first()));
+    return act("POST", path, body.toString(), timeout, List.of(urls.get(0)));
   }
 
   public Answer delete(String path) throws CommandException, InterruptedException {
-    return act("DELETE", path, "", ACTION_TIMEOUT, addresses.all());
+    return act("DELETE", path, "", ACTION_TIMEOUT, List.copyOf(urls));
   }
 
   private Answer act(String method, String path, String body, Duration timeout, List<URI> servers)
@@ -106,8 +143,8 @@ public final class ClusterClient {
       try {
         HttpResponse<String> response =
             transport.send(server, method, "cluster/" + path, body, timeout);
-        addresses.prefer(server);
-        return Responses.answer(server, response);
+        prefer(server);
+        return answer(server, response);
       } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
         failures.add(server + " " + reason(e));
       } catch (IOException e) {
@@ -141,5 +178,61 @@ public final class ClusterClient {
       return "has no trusted certificate (" + e.getMessage() + "; --ca FILE adds an authority)";
     }
     return "closes the connection (" + e.getMessage() + ")";
+  }
+
+  /** Returns whether another server may give a better answer, such as while this one starts. */
+  private static boolean isUnavailable(HttpResponse<String> response) {
+    Json frame = frame(response.body());
+    return status(response, frame) == 503
+        || response.statusCode() != 302 && frame.get("status").isAbsent();
+  }
+
+  /** A server that is ready sends status 500 instead of 503, to stay in its load balancer. */
+  private static int status(HttpResponse<String> response, Json frame) {
+    return frame.get("status").text().equals("SERVICE_UNAVAILABLE") ? 503 : response.statusCode();
+  }
+
+  /**
+   * @throws CommandException if the response is not a success; its message is that of the server
+   */
+  private static Answer answer(URI server, HttpResponse<String> response) throws CommandException {
+    if (response.statusCode() == 302) {
+      throw new CommandException(ExitStatus.NOT_PERMITTED, logIn(server));
+    }
+    Json frame = frame(response.body());
+    String message = frame.get("message").text();
+    if (frame.get("status").isAbsent()) {
+      throw new CommandException(
+          ExitStatus.UNREACHABLE,
+          server
+              + " does not answer like a Zeppelin with zeppelin-cluster (HTTP status "
+              + response.statusCode()
+              + "): check the URL, and that the server has the setting zeppelin.cluster.addr");
+    }
+    switch (status(response, frame)) {
+      case 200:
+        return new Answer(message, frame.get("body"));
+      case 401:
+        throw new CommandException(ExitStatus.NOT_PERMITTED, logIn(server));
+      case 403:
+        throw new CommandException(ExitStatus.NOT_PERMITTED, message);
+      case 503:
+        throw new CommandException(ExitStatus.PROBLEM, message);
+      default:
+        throw new CommandException(ExitStatus.REFUSED, message);
+    }
+  }
+
+  private static String logIn(URI server) {
+    return server + " requires a login: use --login FILE";
+  }
+
+  /** Returns an absent value for other content, such as the page of a proxy. */
+  private static Json frame(String text) {
+    try {
+      return Json.parse(text);
+    } catch (IllegalArgumentException e) {
+      return Json.absent();
+    }
   }
 }
