@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -15,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +87,17 @@ final class AbandonedRuns implements MetadataListener {
     String self = owners.self();
     List<String> servers = new ArrayList<>(peers.others(self));
     servers.add(self);
-    return AssignedServer.of(noteId, servers).filter(self::equals).isPresent();
+    return assignedServer(noteId, servers).filter(self::equals).isPresent();
+  }
+
+  /**
+   * Chooses one server for a note. Servers with the same list of members choose the same one, but
+   * correctness does not depend on that.
+   */
+  static Optional<String> assignedServer(String noteId, Collection<String> servers) {
+    return servers.stream()
+        .min(
+            Comparator.comparingDouble((String server) -> RendezvousHash.rank(noteId, server, 1))
+                .thenComparing(Comparator.naturalOrder()));
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
+import static org.apache.zeppelin.clustering.notes.forwarding.AbandonedRuns.assignedServer;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
@@ -25,7 +26,7 @@ public class AssignedServerTest {
 
   @Test
   public void noServerIsChosenFromAnEmptyList() {
-    assertEquals(Optional.empty(), AssignedServer.of("n", List.of()));
+    assertEquals(Optional.empty(), assignedServer("n", List.of()));
   }
 
   @Test
@@ -34,7 +35,7 @@ public class AssignedServerTest {
     Random random = new Random(1);
     for (int i = 0; i < NOTES; i++) {
       Collections.shuffle(shuffled, random);
-      assertEquals(AssignedServer.of(note(i), SERVERS), AssignedServer.of(note(i), shuffled));
+      assertEquals(assignedServer(note(i), SERVERS), assignedServer(note(i), shuffled));
     }
   }
 
@@ -42,7 +43,7 @@ public class AssignedServerTest {
   public void notesAreSpreadEvenlyOverServers() {
     Map<String, Integer> shares = new HashMap<>();
     for (int i = 0; i < NOTES; i++) {
-      shares.merge(AssignedServer.of(note(i), SERVERS).orElseThrow(), 1, Integer::sum);
+      shares.merge(assignedServer(note(i), SERVERS).orElseThrow(), 1, Integer::sum);
     }
     for (String server : SERVERS) {
       int share = shares.getOrDefault(server, 0);
@@ -54,9 +55,9 @@ public class AssignedServerTest {
   public void removingAServerMovesOnlyItsNotes() {
     List<String> left = SERVERS.subList(1, SERVERS.size());
     for (int i = 0; i < NOTES; i++) {
-      Optional<String> before = AssignedServer.of(note(i), SERVERS);
+      Optional<String> before = assignedServer(note(i), SERVERS);
       if (left.contains(before.orElseThrow())) {
-        assertEquals(before, AssignedServer.of(note(i), left));
+        assertEquals(before, assignedServer(note(i), left));
       }
     }
   }
