@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -40,6 +41,12 @@ final class SharedSessions extends AbstractSessionDAO {
   /** Form of a session id. Other values from browsers are not looked up. */
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{8,128}");
 
+  /** How long a request that only reads the state of the cluster waits for a majority. */
+  private static final long STATUS_WAIT_MILLIS = 1_000;
+
+  /** Shiro reads a session several times for a request. Only the first read waits. */
+  private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private final LoginEntries entries;
   private final UserLogins logins;
   private final FormerLogins former;
@@ -47,9 +54,22 @@ final class SharedSessions extends AbstractSessionDAO {
   private final LongSupplier wallClockMillis;
   private final OwnSessions own;
   private final LocalParts parts = new LocalParts();
-  private final OutageLogins accepted;
   private final SealedSessions sealed;
+  private final LongSupplier nanoTicker;
+  private final BooleanSupplier readsStatus;
   private final BooleanSupplier isCallback;
+  private volatile Outage lastOutage;
+
+  /** The last failure to reach a majority. */
+  private static final class Outage {
+    private final long nanos;
+    private final MetadataException cause;
+
+    private Outage(long nanos, MetadataException cause) {
+      this.nanos = nanos;
+      this.cause = cause;
+    }
+  }
 
   /**
    * @param wallClockMillis the clock that Shiro uses for sessions
@@ -69,9 +89,10 @@ final class SharedSessions extends AbstractSessionDAO {
     this.entries = entries;
     this.logins = logins;
     this.former = new FormerLogins(entries, logins);
-    this.accepted = new OutageLogins(logins, parts, readsStatus, nanoTicker);
     this.own = new OwnSessions(entries, logins, settings, wallClockMillis);
     this.sealed = new SealedSessions(settings, nanoTicker);
+    this.nanoTicker = nanoTicker;
+    this.readsStatus = readsStatus;
     this.isCallback = isCallback;
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
@@ -113,8 +134,39 @@ final class SharedSessions extends AbstractSessionDAO {
 
   private Optional<Entry> read(String id) {
     return former
-        .read(id, accepted::read)
+        .read(id, this::accepted)
         .flatMap(entry -> needsLatest(entry) ? entries.latest(entry.getKey()) : Optional.of(entry));
+  }
+
+  /**
+   * Returns the login; empty if it has ended. Without a majority, a request that only reads the
+   * state of the cluster is accepted if this server has accepted the login before, and has not
+   * received its end. All other requests fail.
+   *
+   * @throws MetadataException if there is no majority, and the request is not accepted without one
+   */
+  private Optional<Entry> accepted(String key) {
+    if (!readsStatus.getAsBoolean()) {
+      return logins.read(key);
+    }
+    if (!outage()) {
+      try {
+        return logins.read(key, STATUS_WAIT_MILLIS);
+      } catch (MetadataException e) {
+        lastOutage = new Outage(nanoTicker.getAsLong(), e);
+      }
+    }
+    if (parts.get(key).lastAccess() == 0) {
+      MetadataException cause = lastOutage.cause;
+      throw new MetadataException(cause.getMessage(), cause);
+    }
+    return logins.known(key);
+  }
+
+  /** True if requests were accepted without a majority in the last seconds. */
+  private boolean outage() {
+    Outage outage = lastOutage;
+    return outage != null && nanoTicker.getAsLong() - outage.nanos <= OUTAGE_NANOS;
   }
 
   /**
@@ -251,7 +303,7 @@ final class SharedSessions extends AbstractSessionDAO {
 
   /** Writes the use of a login now and then. That of a begun one is not written. */
   private void touch(SharedSession session, Entry current) {
-    if (session.isToBeWritten() && !session.wasBegun() && !accepted.outage()) {
+    if (session.isToBeWritten() && !session.wasBegun() && !outage()) {
       LoginEntry used =
           new LoginEntry(current.getValue().getLogin())
               .setLastAccessMillis(session.getLastAccessTime().getTime());
