@@ -129,7 +129,7 @@ public final class Doctor {
   }
 
   private void installation(ClusterSettings settings) throws IOException {
-    InstallChecks checks = new InstallChecks(findings);
+    OwnChecks checks = new OwnChecks(findings);
     Optional<Path> notes = settings.storage().formerDirectory();
     if (settings.storage().own() && notes.isPresent()) {
       ZeppelinConfiguration configuration = settings.zeppelin();

@@ -8,10 +8,21 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
+import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
+import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 
-/** Checks of this machine: names, directories, disk space and ports. */
+/**
+ * Checks of this machine: names, directories, disk space, ports, and what the cluster takes over
+ * from it. They change no file.
+ */
 final class OwnChecks {
 
   private static final long MEBIBYTE = 1L << 20;
@@ -97,6 +108,37 @@ final class OwnChecks {
           "This server cannot listen on " + bind + ":" + port + " (" + e.getMessage() + ")",
           "Set zeppelin.cluster.bind to an address of this machine, and choose a port that no other"
               + " program uses");
+    }
+  }
+
+  /**
+   * Predicts what the import leaves behind, unless the directory was imported.
+   *
+   * @param permissions Zeppelin's file; empty if there are no logins, or it is on another machine
+   */
+  void notes(Path directory, Optional<Path> permissions) throws IOException {
+    if (new ImportMarker(directory).exists()) {
+      return;
+    }
+    NotebookDirectory files = new NotebookDirectory(directory);
+    files.damaged().forEach(findings::problem);
+    files.unlisted(Set.of()).forEach(findings::problem);
+    GitHistory.check(directory, files.byId()).forEach(findings::problem);
+    if (permissions.isPresent()
+        && !Files.exists(permissions.get())
+        && !files.all().stream().allMatch(file -> FormerPermissions.isExample("/" + file))) {
+      findings.problem(
+          permissions.get() + " does not exist, so the notes in " + directory + " will be locked",
+          "Copy the file of the former server there, or set zeppelin.config.fs.dir");
+    }
+  }
+
+  /** Repeats what the cluster did not take over. */
+  void report(InstallReport report) throws IOException {
+    List<String> lines = report.lines();
+    lines.forEach(findings::problem);
+    if (!lines.isEmpty()) {
+      findings.note("When these problems are dealt with, rename " + report.file());
     }
   }
 }
