@@ -12,68 +12,25 @@ import java.util.Optional;
  */
 public final class MetadataSettings {
 
-  private final String serverId;
-  private final List<String> servers;
-  private final Optional<MembersFile> membersFile;
-  private final String bindAddress;
-  private final Path storageDir;
-  private final String clusterName;
-  private final int electionTimeoutMinMillis;
-  private final int electionTimeoutMaxMillis;
-  private final int requestTimeoutMillis;
-  private final int attemptTimeoutMillis;
-  private final int snapshotThreshold;
-  private final int maxMessageBytes;
-  private final int maxVoters;
-  private final int retryQueueMaxEntries;
-  private final long retryQueueMaxBytes;
-  private final int format;
+  // Only the builder writes them, before it hands out the object.
+  private String serverId;
+  private List<String> servers = List.of();
+  private Optional<MembersFile> membersFile = Optional.empty();
+  private String bindAddress = "127.0.0.1";
+  private Path storageDir;
+  private String clusterName = "zeppelin";
+  private int electionTimeoutMinMillis = 500;
+  private int electionTimeoutMaxMillis = 1000;
+  private int requestTimeoutMillis = 10_000;
+  private int attemptTimeoutMillis = 3_000;
+  private int snapshotThreshold = 10_000;
+  private int maxMessageBytes = 8 * 1024 * 1024;
+  private int maxVoters = Membership.MAX_VOTERS;
+  private int retryQueueMaxEntries = 10_000;
+  private long retryQueueMaxBytes = 32L * 1024 * 1024;
+  private int format = Format.UNDERSTOOD;
 
-  private MetadataSettings(Builder builder) {
-    serverId = Objects.requireNonNull(builder.serverId, "serverId");
-    servers = List.copyOf(builder.servers);
-    membersFile = builder.membersFile;
-    bindAddress = Objects.requireNonNull(builder.bindAddress, "bindAddress");
-    storageDir = Objects.requireNonNull(builder.storageDir, "storageDir");
-    clusterName = Objects.requireNonNull(builder.clusterName, "clusterName");
-    electionTimeoutMinMillis = builder.electionTimeoutMinMillis;
-    electionTimeoutMaxMillis = builder.electionTimeoutMaxMillis;
-    requestTimeoutMillis = builder.requestTimeoutMillis;
-    attemptTimeoutMillis = builder.attemptTimeoutMillis;
-    snapshotThreshold = builder.snapshotThreshold;
-    maxMessageBytes = builder.maxMessageBytes;
-    maxVoters = builder.maxVoters;
-    retryQueueMaxEntries = builder.retryQueueMaxEntries;
-    retryQueueMaxBytes = builder.retryQueueMaxBytes;
-    format = builder.format;
-    check(
-        servers.contains(serverId) || membersFile.isPresent(),
-        "serverId " + serverId + " is not among " + servers);
-    for (String server : servers) {
-      check(server.matches(".+:\\d{1,5}"), "server " + server + " is not host:port");
-    }
-    check(electionTimeoutMinMillis >= 50, "electionTimeoutMinMillis is below 50");
-    check(
-        electionTimeoutMaxMillis > electionTimeoutMinMillis,
-        "electionTimeoutMaxMillis is not above electionTimeoutMinMillis");
-    check(attemptTimeoutMillis > 0, "attemptTimeoutMillis is not positive");
-    check(
-        requestTimeoutMillis >= attemptTimeoutMillis,
-        "requestTimeoutMillis is below attemptTimeoutMillis");
-    check(snapshotThreshold > 0, "snapshotThreshold is not positive");
-    check(maxMessageBytes >= 64 * 1024, "maxMessageBytes is below 65536");
-    check(
-        maxVoters > 0 && maxVoters <= Membership.MAX_VOTERS,
-        "maxVoters is not from 1 to " + Membership.MAX_VOTERS);
-    check(retryQueueMaxEntries > 0, "retryQueueMaxEntries is not positive");
-    check(retryQueueMaxBytes > 0, "retryQueueMaxBytes is not positive");
-  }
-
-  private static void check(boolean valid, String message) {
-    if (!valid) {
-      throw new IllegalArgumentException(message);
-    }
-  }
+  private MetadataSettings() {}
 
   public static Builder builder() {
     return new Builder();
@@ -165,61 +122,46 @@ public final class MetadataSettings {
     return format;
   }
 
-  /** Builder of the settings. {@link #build} checks them. */
+  /** Builds one object. The ranges of the values are checked where they are read. */
   public static final class Builder {
 
-    private String serverId;
-    private List<String> servers = List.of();
-    private Optional<MembersFile> membersFile = Optional.empty();
-    private String bindAddress = "127.0.0.1";
-    private Path storageDir;
-    private String clusterName = "zeppelin";
-    private int electionTimeoutMinMillis = 500;
-    private int electionTimeoutMaxMillis = 1000;
-    private int requestTimeoutMillis = 10_000;
-    private int attemptTimeoutMillis = 3_000;
-    private int snapshotThreshold = 10_000;
-    private int maxMessageBytes = 8 * 1024 * 1024;
-    private int maxVoters = Membership.MAX_VOTERS;
-    private int retryQueueMaxEntries = 10_000;
-    private long retryQueueMaxBytes = 32L * 1024 * 1024;
-    private int format = Format.UNDERSTOOD;
+    private MetadataSettings settings = new MetadataSettings();
 
     private Builder() {}
 
     /** Required. This server's entry in {@link #servers}. */
     public Builder serverId(String value) {
-      serverId = value;
+      settings.serverId = value;
       return this;
     }
 
     /** Required. */
     public Builder servers(List<String> value) {
-      servers = value;
+      settings.servers = List.copyOf(value);
       return this;
     }
 
     /** Default none. With one, a server that is not among {@link #servers} can join. */
     public Builder membersFile(Optional<MembersFile> value) {
-      membersFile = value;
+      settings.membersFile = value;
       return this;
     }
 
     /** Default 127.0.0.1, so that other machines can connect only if an address was set. */
     public Builder bindAddress(String value) {
-      bindAddress = value;
+      settings.bindAddress = value;
       return this;
     }
 
     /** Required. There is no default, so that the votes and the log are never stored under /tmp. */
     public Builder storageDir(Path value) {
-      storageDir = value;
+      settings.storageDir = value;
       return this;
     }
 
     /** Default "zeppelin". */
     public Builder clusterName(String value) {
-      clusterName = value;
+      settings.clusterName = value;
       return this;
     }
 
@@ -229,7 +171,7 @@ public final class MetadataSettings {
      * example for garbage collection or a busy disk.
      */
     public Builder electionTimeoutMinMillis(int value) {
-      electionTimeoutMinMillis = value;
+      settings.electionTimeoutMinMillis = value;
       return this;
     }
 
@@ -237,13 +179,13 @@ public final class MetadataSettings {
      * Default 1000. With a wider range, two servers start an election at the same time less often.
      */
     public Builder electionTimeoutMaxMillis(int value) {
-      electionTimeoutMaxMillis = value;
+      settings.electionTimeoutMaxMillis = value;
       return this;
     }
 
     /** Default 10000. Timeout of a request, including all retries. */
     public Builder requestTimeoutMillis(int value) {
-      requestTimeoutMillis = value;
+      settings.requestTimeoutMillis = value;
       return this;
     }
 
@@ -252,7 +194,7 @@ public final class MetadataSettings {
      * another server.
      */
     public Builder attemptTimeoutMillis(int value) {
-      attemptTimeoutMillis = value;
+      settings.attemptTimeoutMillis = value;
       return this;
     }
 
@@ -261,45 +203,47 @@ public final class MetadataSettings {
      * in much less than a second.
      */
     public Builder snapshotThreshold(int value) {
-      snapshotThreshold = value;
+      settings.snapshotThreshold = value;
       return this;
     }
 
     /** Default {@link Membership#MAX_VOTERS}. */
     public Builder maxVoters(int value) {
-      maxVoters = value;
+      settings.maxVoters = value;
       return this;
     }
 
     /** Default 8 MiB. A larger request is rejected before it is written to the log. */
     public Builder maxMessageBytes(int value) {
-      maxMessageBytes = value;
+      settings.maxMessageBytes = value;
       return this;
     }
 
     /** Default 10000. Highest number of writes that wait for a majority. */
     public Builder retryQueueMaxEntries(int value) {
-      retryQueueMaxEntries = value;
+      settings.retryQueueMaxEntries = value;
       return this;
     }
 
     /** Default 32 MiB. Highest total size of the writes that wait for a majority. */
     public Builder retryQueueMaxBytes(long value) {
-      retryQueueMaxBytes = value;
+      settings.retryQueueMaxBytes = value;
       return this;
     }
 
     /** Default {@link Format#UNDERSTOOD}. Tests set it to simulate other releases. */
     public Builder format(int value) {
-      format = value;
+      settings.format = value;
       return this;
     }
 
-    /**
-     * @throws IllegalArgumentException if a value is invalid; the message names the setting
-     */
+    /** Ends the use of this builder. */
     public MetadataSettings build() {
-      return new MetadataSettings(this);
+      MetadataSettings built = settings;
+      settings = null;
+      Objects.requireNonNull(built.serverId, "serverId");
+      Objects.requireNonNull(built.storageDir, "storageDir");
+      return built;
     }
   }
 }

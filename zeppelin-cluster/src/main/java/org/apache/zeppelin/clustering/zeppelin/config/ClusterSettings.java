@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.login.LoginSettings;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
@@ -124,7 +125,7 @@ public final class ClusterSettings {
     this.directoryIsFirst = StorageChoice.directoryPosition(reader) == 0;
     int format = StorageReader.format(storage.own());
     this.serverSettings = serverSettings(reader, format);
-    this.metadata = MetadataReader.read(reader, address, bind, name, Path.of(home), format);
+    this.metadata = metadataSettings(reader, name, Path.of(home), format);
     this.mirror = MirrorReader.read(reader, Path.of(home), storage.own());
     this.webhook = WebhookReader.read(reader, Path.of(home));
     this.formerCheckMillis = reader.number("zeppelin.cluster.notes.former.check.ms", 60_000, 100);
@@ -194,6 +195,35 @@ public final class ClusterSettings {
         reader.number("zeppelin.cluster.load.window.ms", 10_000, heartbeat),
         reader.number("zeppelin.cluster.request.timeout.ms", 10_000, 3_000),
         format);
+  }
+
+  /** Needs {@link #address} and {@link #bind}. */
+  private MetadataSettings metadataSettings(
+      SettingReader reader, String clusterName, Path home, int format) {
+    int electionMin = reader.whole("zeppelin.cluster.election.timeout.min.ms", 600, 50);
+    int electionMax = reader.whole("zeppelin.cluster.election.timeout.max.ms", 1_200, 100);
+    if (electionMax <= electionMin) {
+      throw SettingReader.wrong(
+          "zeppelin.cluster.election.timeout.max.ms",
+          String.valueOf(electionMax),
+          "more than zeppelin.cluster.election.timeout.min.ms, which is " + electionMin);
+    }
+    return MetadataSettings.builder()
+        .serverId(address.self())
+        .servers(address.servers())
+        .membersFile(reader.optional(MembersFile.SETTING).map(home::resolve).map(MembersFile::new))
+        .bindAddress(bind)
+        .storageDir(home.resolve(reader.text("zeppelin.cluster.dir", "cluster")))
+        .clusterName(clusterName)
+        .electionTimeoutMinMillis(electionMin)
+        .electionTimeoutMaxMillis(electionMax)
+        .requestTimeoutMillis(reader.whole("zeppelin.cluster.request.timeout.ms", 10_000, 3_000))
+        .snapshotThreshold(reader.whole("zeppelin.cluster.snapshot.threshold", 10_000, 10))
+        .maxMessageBytes(reader.whole("zeppelin.cluster.message.max.bytes", 8_388_608, 65_536))
+        .retryQueueMaxEntries(reader.whole("zeppelin.cluster.retry.max.entries", 10_000, 1))
+        .retryQueueMaxBytes(reader.number("zeppelin.cluster.retry.max.bytes", 16_777_216, 65_536))
+        .format(format)
+        .build();
   }
 
   /** Returns whether Zeppelin's settings enable the cluster. */
