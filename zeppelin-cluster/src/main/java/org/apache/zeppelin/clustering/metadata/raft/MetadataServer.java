@@ -140,8 +140,8 @@ public final class MetadataServer implements AutoCloseable {
             writes,
             new FormatGate(appliedState, reads::current, settings.requestTimeoutMillis() / 2),
             reads,
-            new LeaderClient(
-                router, reads, () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads)));
+            router,
+            () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads));
     changes =
         new MemberChanges(
             settings,

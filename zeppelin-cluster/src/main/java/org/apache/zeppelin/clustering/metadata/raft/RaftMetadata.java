@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -14,8 +15,11 @@ import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.LeaderAnswer;
+import org.apache.zeppelin.clustering.metadata.wire.LeaderQuery;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
@@ -33,9 +37,13 @@ public final class RaftMetadata implements Metadata {
   private final Writes writes;
   private final FormatGate gate;
   private final Reads reads;
-  private final LeaderClient leaderQuestions;
+  private final LeaderRouter router;
+  private final Supplier<Optional<LeaderAnswers>> here;
   private final OperationMetrics commits = new OperationMetrics(System::nanoTime);
 
+  /**
+   * @param here answers queries while this server leads, otherwise empty
+   */
   RaftMetadata(
       String serverId,
       Supplier<MetadataStatus> status,
@@ -44,7 +52,8 @@ public final class RaftMetadata implements Metadata {
       Writes writes,
       FormatGate gate,
       Reads reads,
-      LeaderClient leaderQuestions) {
+      LeaderRouter router,
+      Supplier<Optional<LeaderAnswers>> here) {
     this.serverId = serverId;
     this.status = status;
     this.unavailability = unavailability;
@@ -52,7 +61,8 @@ public final class RaftMetadata implements Metadata {
     this.writes = writes;
     this.gate = gate;
     this.reads = reads;
-    this.leaderQuestions = leaderQuestions;
+    this.router = router;
+    this.here = here;
   }
 
   @Override
@@ -104,17 +114,68 @@ public final class RaftMetadata implements Metadata {
 
   @Override
   public CompletableFuture<byte[]> askLeader(String topic, byte[] payload) {
-    return plain(leaderQuestions.ask(topic, payload));
+    return plain(answer(reads.signed(query(topic, payload))).thenApply(RaftMetadata::payload));
   }
 
   @Override
   public CompletableFuture<byte[]> askLeaderPatiently(String topic, byte[] payload) {
-    return plain(leaderQuestions.askPatiently(topic, payload));
+    return plain(
+        answer(reads.signed(query(topic, payload).setPatient(true)))
+            .thenApply(RaftMetadata::payload));
   }
 
   @Override
   public CompletableFuture<LeaderReply> askLeaderAndRead(String topic, byte[] payload) {
-    return plain(leaderQuestions.askAndRead(topic, payload));
+    return plain(
+        reads.inTime(
+            answer(reads.following(query(topic, payload)))
+                .thenCompose(
+                    answer ->
+                        reads
+                            .applied(answer.getReadIndex())
+                            .thenApply(state -> new LeaderReply(payload(answer), state)))));
+  }
+
+  private static LeaderQuery query(String topic, byte[] payload) {
+    return new LeaderQuery().setTopic(topic).setPayload(payload);
+  }
+
+  /** If this server leads, the query does not go through Ratis. */
+  private CompletableFuture<LeaderAnswer> answer(LeaderQuery query) {
+    return here.get()
+        .map(
+            answers ->
+                reads.inTime(
+                    answers
+                        .answer(query)
+                        .thenCompose(
+                            answer ->
+                                answer.isNotLeader()
+                                    ? elsewhere(query)
+                                    : CompletableFuture.completedFuture(checked(answer)))))
+        .orElseGet(() -> elsewhere(query));
+  }
+
+  private CompletableFuture<LeaderAnswer> elsewhere(LeaderQuery query) {
+    return router.send(
+        RaftClientRequest.readRequestType(), Codec.encode(query), RaftMetadata::answer);
+  }
+
+  /** Returns null if the server that answered does not lead. */
+  private static LeaderAnswer answer(byte[] reply) {
+    LeaderAnswer answer = Codec.decode(reply, new LeaderAnswer());
+    return answer.isNotLeader() ? null : checked(answer);
+  }
+
+  private static LeaderAnswer checked(LeaderAnswer answer) {
+    if (answer.isSetError()) {
+      throw new MetadataException(answer.getError());
+    }
+    return answer;
+  }
+
+  private static byte[] payload(LeaderAnswer answer) {
+    return answer.isSetPayload() ? answer.getPayload() : new byte[0];
   }
 
   @Override

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.retry;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -47,9 +50,12 @@ public final class RetryQueue implements AutoCloseable {
 
   private final Committer committer;
   private final ScheduledExecutorService thread;
-  private final WriteBacklog backlog;
+  private final int maxEntries;
+  private final long maxBytes;
   private final RequestIds ids = new RequestIds("queue-" + UUID.randomUUID());
-  private WriteBacklog.Write trying;
+  private final Set<Write> backlog = new LinkedHashSet<>();
+  private long backlogBytes;
+  private Write trying;
   private boolean waiting;
   private int pauseMillis = FIRST_PAUSE_MILLIS;
   private String lastError;
@@ -65,7 +71,8 @@ public final class RetryQueue implements AutoCloseable {
   RetryQueue(MetadataSettings settings, Committer committer, ScheduledExecutorService thread) {
     this.committer = committer;
     this.thread = thread;
-    backlog = new WriteBacklog(settings.retryQueueMaxEntries(), settings.retryQueueMaxBytes());
+    maxEntries = settings.retryQueueMaxEntries();
+    maxBytes = settings.retryQueueMaxBytes();
   }
 
   /**
@@ -85,12 +92,12 @@ public final class RetryQueue implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new MetadataException("This write cannot be committed: " + e.getMessage(), e));
     }
-    WriteBacklog.Write write = new WriteBacklog.Write(supersedeKey, commands, bytes);
+    Write write = new Write(supersedeKey, commands, bytes);
     synchronized (this) {
       if (closed) {
         return CompletableFuture.failedFuture(new MetadataException("The write queue is closed"));
       }
-      if (!backlog.add(write, trying)) {
+      if (!add(write)) {
         return CompletableFuture.failedFuture(new MetadataException(full()));
       }
       // A delayed copy of an earlier attempt may still arrive. After this write it is rejected.
@@ -103,11 +110,48 @@ public final class RetryQueue implements AutoCloseable {
     return write.future();
   }
 
+  /**
+   * Appends a write. It replaces an earlier write with the same key, whose callers then wait for
+   * the new one. The write that is being committed cannot be replaced.
+   *
+   * @return false if there is no room; then nothing has changed
+   */
+  private boolean add(Write write) {
+    Optional<Write> earlier =
+        backlog.stream()
+            .filter(w -> w != trying)
+            .filter(w -> w.supersedeKey.equals(write.supersedeKey))
+            .findFirst();
+    long freed = earlier.map(w -> w.bytes).orElse(0L);
+    int left = backlog.size() - (earlier.isPresent() ? 1 : 0);
+    if (left >= maxEntries || backlogBytes - freed + write.bytes > maxBytes) {
+      return false;
+    }
+    earlier.ifPresent(
+        w -> {
+          remove(w);
+          write.waiting.addAll(w.waiting);
+          write.abandoned.addAll(w.abandoned);
+          if (w.id != null) {
+            write.abandoned.add(w.id);
+          }
+        });
+    backlog.add(write);
+    backlogBytes += write.bytes;
+    return true;
+  }
+
+  private void remove(Write write) {
+    if (backlog.remove(write)) {
+      backlogBytes -= write.bytes;
+    }
+  }
+
   private String full() {
     return "The queue of metadata writes is full ("
         + backlog.size()
         + " writes, "
-        + backlog.bytes()
+        + backlogBytes
         + " bytes), so this write was rejected. Last error: "
         + lastError;
   }
@@ -119,7 +163,7 @@ public final class RetryQueue implements AutoCloseable {
 
   /** Encoded size of the waiting writes in bytes. */
   synchronized long bytes() {
-    return backlog.bytes();
+    return backlogBytes;
   }
 
   /** Message of the last failed attempt; empty once a majority has answered again. */
@@ -129,13 +173,15 @@ public final class RetryQueue implements AutoCloseable {
 
   @Override
   public void close() {
-    List<WriteBacklog.Write> left;
+    List<Write> left;
     synchronized (this) {
       if (closed) {
         return;
       }
       closed = true;
-      left = backlog.drain();
+      left = new ArrayList<>(backlog);
+      backlog.clear();
+      backlogBytes = 0;
     }
     thread.shutdown();
     if (!left.isEmpty()) {
@@ -147,13 +193,13 @@ public final class RetryQueue implements AutoCloseable {
   }
 
   private void tryFirst() {
-    WriteBacklog.Write write;
+    Write write;
     synchronized (this) {
       waiting = false;
-      write = backlog.first().orElse(null);
-      if (write == null || closed) {
+      if (backlog.isEmpty() || closed) {
         return;
       }
+      write = backlog.iterator().next();
       if (write.id == null) {
         write.id = ids.take().orElseThrow();
       }
@@ -163,7 +209,7 @@ public final class RetryQueue implements AutoCloseable {
         .whenComplete((result, failure) -> settle(write, result, failure));
   }
 
-  private void settle(WriteBacklog.Write write, Result result, Throwable failure) {
+  private void settle(Write write, Result result, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     synchronized (this) {
       trying = null;
@@ -181,7 +227,7 @@ public final class RetryQueue implements AutoCloseable {
           LOG.info("Metadata writes resumed waiting={}", backlog.size() - 1);
         }
         lastError = null;
-        backlog.remove(write);
+        remove(write);
         ids.done(write.id);
       }
       next(again);
@@ -210,6 +256,31 @@ public final class RetryQueue implements AutoCloseable {
       future.completeExceptionally(cause);
     } else {
       future.completeExceptionally(new MetadataException("The write failed: " + cause, cause));
+    }
+  }
+
+  /** A write with the futures of its caller and of the callers whose writes it replaced. */
+  private static final class Write {
+    final String supersedeKey;
+    final List<Command> commands;
+    final long bytes;
+    final List<CompletableFuture<Result>> waiting = new ArrayList<>();
+
+    /** Ids of replaced writes that were already attempted. They are not attempted again. */
+    final List<RequestId> abandoned = new ArrayList<>();
+
+    /** Set at the first attempt and kept for retries, so that the write is applied only once. */
+    RequestId id;
+
+    Write(String supersedeKey, List<Command> commands, long bytes) {
+      this.supersedeKey = supersedeKey;
+      this.commands = List.copyOf(commands);
+      this.bytes = bytes;
+      waiting.add(new CompletableFuture<>());
+    }
+
+    CompletableFuture<Result> future() {
+      return waiting.get(0);
     }
   }
 }
