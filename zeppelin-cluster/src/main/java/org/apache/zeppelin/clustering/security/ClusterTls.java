@@ -2,10 +2,15 @@
 package org.apache.zeppelin.clustering.security;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,15 +41,15 @@ public final class ClusterTls implements AutoCloseable {
   private final CredentialSource source;
   private final X509ExtendedKeyManager keys;
   private final X509ExtendedTrustManager trust;
-  private final FileChanges changes;
+  private final Map<Path, String> seen;
   private final long reloadMillis;
   private ScheduledExecutorService clock;
   private boolean failed;
 
   private ClusterTls(
-      CredentialSource source, FileChanges changes, Credentials first, long reloadMillis) {
+      CredentialSource source, Map<Path, String> seen, Credentials first, long reloadMillis) {
     this.source = source;
-    this.changes = changes;
+    this.seen = seen;
     this.keys = KeyManagerUtils.createSwappableKeyManager(first.keys());
     this.trust = TrustManagerUtils.createSwappableTrustManager(first.trust());
     this.reloadMillis = reloadMillis;
@@ -68,10 +73,11 @@ public final class ClusterTls implements AutoCloseable {
     CredentialSource source = settings.source().get();
     try {
       // Before the files are read, so that a change in between is detected later.
-      FileChanges changes = new FileChanges(source.files());
+      Map<Path, String> seen = new HashMap<>();
+      changedFiles(source, seen);
       Credentials first = source.load();
       LOG.info("Mutual TLS between servers enabled {}", told(first.certificate()));
-      return Optional.of(new ClusterTls(source, changes, first, settings.reloadMillis()));
+      return Optional.of(new ClusterTls(source, seen, first, settings.reloadMillis()));
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(
           "The certificates or the secret of this server cannot be used: " + reason(e), e);
@@ -92,7 +98,7 @@ public final class ClusterTls implements AutoCloseable {
   }
 
   private void look() {
-    List<Path> changed = changes.since();
+    List<Path> changed = changedFiles(source, seen);
     if (changed.isEmpty() && !failed) {
       return;
     }
@@ -111,6 +117,30 @@ public final class ClusterTls implements AutoCloseable {
           changed,
           reason(e),
           e);
+    }
+  }
+
+  /**
+   * Returns the files that changed since the last call with this map. A missing file is reported
+   * once it exists again.
+   */
+  private static List<Path> changedFiles(CredentialSource source, Map<Path, String> seen) {
+    List<Path> changed = new ArrayList<>();
+    for (Path file : source.files()) {
+      String now = stamp(file);
+      if (now != null && !now.equals(seen.put(file, now))) {
+        changed.add(file);
+      }
+    }
+    return changed;
+  }
+
+  private static String stamp(Path file) {
+    try {
+      BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
+      return is.lastModifiedTime() + " " + is.size() + " " + is.fileKey();
+    } catch (IOException e) {
+      return null;
     }
   }
 

@@ -8,10 +8,12 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyException;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -37,6 +39,7 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 final class PemSource implements CredentialSource {
 
   private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA");
+  private static final byte[] SAMPLE = {1, 2, 3};
 
   private final Path certificate;
   private final Path key;
@@ -57,8 +60,31 @@ final class PemSource implements CredentialSource {
   public Credentials load() throws IOException, GeneralSecurityException {
     PrivateKey own = key();
     List<X509Certificate> chain = certificates(certificate);
-    KeyPairCheck.require(own, chain.get(0), key, certificate);
+    if (!match(own, chain.get(0))) {
+      throw new GeneralSecurityException(
+          key + " is not the key of the certificate in " + certificate);
+    }
     return Credentials.of(own, chain, certificates(authority));
+  }
+
+  /** Whether the key belongs to the certificate. The JDK detects a mismatch only in a handshake. */
+  private static boolean match(PrivateKey key, X509Certificate certificate)
+      throws GeneralSecurityException {
+    String kind = key.getAlgorithm().equals("EC") ? "ECDSA" : key.getAlgorithm();
+    String algorithm = kind.startsWith("Ed") ? kind : "SHA256with" + kind;
+    try {
+      Signature signer = Signature.getInstance(algorithm);
+      signer.initSign(key);
+      signer.update(SAMPLE);
+      byte[] signature = signer.sign();
+      Signature verifier = Signature.getInstance(algorithm);
+      verifier.initVerify(certificate.getPublicKey());
+      verifier.update(SAMPLE);
+      return verifier.verify(signature);
+    } catch (InvalidKeyException e) {
+      // The key has another type than the certificate.
+      return false;
+    }
   }
 
   private static List<X509Certificate> certificates(Path file)
