@@ -5,6 +5,6 @@
  * <p>{@link Draining} repeats until nothing is left. {@code notes.NoteMoves} releases notes, which
  * {@code notes.NoteTakers} gives to other servers. {@code interpreters.ProcessMoves} moves
  * processes. The request to drain is stored in the metadata entry of the server, see {@code
- * servers.ServerDrains}.
+ * servers.Servers}.
  */
 package org.apache.zeppelin.clustering.drain;

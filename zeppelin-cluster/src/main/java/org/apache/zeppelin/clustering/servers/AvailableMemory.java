@@ -26,7 +26,7 @@ final class AvailableMemory {
    */
   AvailableMemory(Path root) {
     this.memInfo = root.resolve("proc/meminfo");
-    this.groups = List.copyOf(new ControlGroups(root).of("memory").values());
+    this.groups = List.copyOf(ControlGroups.of(root, "memory").values());
   }
 
   /**

@@ -25,26 +25,20 @@ final class ControlGroups {
   private static final Pattern MOUNT =
       Pattern.compile("(?:\\S+ ){3}(/\\S*) /(\\S*) .* - (cgroup2?) \\S* (\\S+)");
 
-  private final Path root;
-
-  /**
-   * @param root the directory that contains {@code proc} and {@code sys}
-   */
-  ControlGroups(Path root) {
-    this.root = root;
-  }
+  private ControlGroups() {}
 
   /**
    * Returns the directories of this process's group and of the visible groups above it, in this
    * order, by their paths in the hierarchy. Empty on other operating systems.
    *
+   * @param root the directory that contains {@code proc} and {@code sys}
    * @param controller such as {@code memory}
    */
-  Map<Path, Path> of(String controller) {
+  static Map<Path, Path> of(Path root, String controller) {
     Map<Path, Path> groups = new LinkedHashMap<>();
     // A machine can have both versions. A controller of v1 is then missing in v2.
-    Optional<Path> first = own(controller);
-    Optional<Path> own = first.or(() -> own(""));
+    Optional<Path> first = own(root, controller);
+    Optional<Path> own = first.or(() -> own(root, ""));
     for (String line : lines(root.resolve("proc/self/mountinfo"))) {
       Matcher mount = MOUNT.matcher(line);
       if (own.isPresent()
@@ -65,7 +59,7 @@ final class ControlGroups {
   /**
    * @param controller empty for v2
    */
-  private Optional<Path> own(String controller) {
+  private static Optional<Path> own(Path root, String controller) {
     return lines(root.resolve("proc/self/cgroup")).stream()
         .map(line -> line.split(":", 3))
         .filter(parts -> parts.length == 3 && List.of(parts[1].split(",")).contains(controller))

@@ -29,9 +29,8 @@ final class CpuQuota {
    * @param root the directory that contains {@code proc} and {@code sys}
    */
   CpuQuota(Path root) {
-    ControlGroups groups = new ControlGroups(root);
-    this.limits = groups.of("cpu");
-    this.accounts = groups.of("cpuacct");
+    this.limits = ControlGroups.of(root, "cpu");
+    this.accounts = ControlGroups.of(root, "cpuacct");
   }
 
   /**

@@ -1,29 +1,54 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Combines data about the servers from the metadata, the leader and the list of members. */
+/**
+ * Combines data about the servers from the metadata, the leader and the list of members.
+ * Thread-safe.
+ */
 final class ServerDirectory {
 
-  private final Metadata metadata;
+  private static final Logger LOGGER = LoggerFactory.getLogger(ServerDirectory.class);
+  private static final long WAIT_MILLIS = 1_500;
+  private static final String NO_LEADER = "";
 
-  ServerDirectory(Metadata metadata) {
+  private final Metadata metadata;
+  private final Supplier<ServerLease.State> session;
+  private final Supplier<OptionalLong> silentNanos;
+  private volatile ClusterLoads heard = new ClusterLoads(NO_LEADER, List.of());
+
+  /**
+   * @param session state of this server's session
+   * @param silentNanos time since the last answer of the leader
+   */
+  ServerDirectory(
+      Metadata metadata, Supplier<ServerLease.State> session, Supplier<OptionalLong> silentNanos) {
     this.metadata = metadata;
+    this.session = session;
+    this.silentNanos = silentNanos;
   }
 
   /**
@@ -61,10 +86,50 @@ final class ServerDirectory {
     }
   }
 
-  static List<ServerView> merge(
+  /** The state according to the leader, or else the last one that this server has received. */
+  ClusterStatus status() {
+    // Heartbeats renew a lapsed session as soon as there is a leader, so do not wait for one here.
+    return (session.get() == ServerLease.State.LAPSED ? Optional.<ClusterStatus>empty() : present())
+        .orElseGet(this::last);
+  }
+
+  private Optional<ClusterStatus> present() {
+    try {
+      LeaderReply reply =
+          metadata
+              .askLeaderAndRead(LeaderMessages.LOADS, new byte[0])
+              .get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      ClusterLoads loads = LeaderMessages.read(reply.payload(), new ClusterLoads());
+      heard = loads;
+      return Optional.of(status(loads, reply.view(), true));
+    } catch (ExecutionException | TimeoutException | MetadataException e) {
+      LOGGER.debug("The leader does not answer, showing the last known state", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+
+  private ClusterStatus last() {
+    return status(new ClusterLoads(NO_LEADER, heard.getServers()), metadata.local(), false);
+  }
+
+  private ClusterStatus status(ClusterLoads loads, MetadataView view, boolean majority) {
+    OptionalLong silence = silentNanos.get();
+    return new ClusterStatus(
+        merge(view.list(Servers.KEY_PREFIX), LoadBoard.counted(loads), metadata.status().servers()),
+        view,
+        loads.getServers(),
+        majority,
+        silence.isPresent()
+            ? Optional.of(Duration.ofNanos(silence.getAsLong()))
+            : Optional.empty());
+  }
+
+  private static List<ServerView> merge(
       List<Entry> entries, ClusterLoads loads, List<String> configuredServers) {
-    Map<String, ServerLoad> heard = new HashMap<>();
-    loads.getServers().forEach(load -> heard.put(load.getServer(), load));
+    Map<String, ServerLoad> byServer = new HashMap<>();
+    loads.getServers().forEach(load -> byServer.put(load.getServer(), load));
     Map<String, ServerView> views = new TreeMap<>();
     for (String id : configuredServers) {
       views.put(id, ServerView.offline(id, id.equals(loads.getLeader())));
@@ -75,7 +140,7 @@ final class ServerDirectory {
       views.put(
           id,
           ServerView.present(
-              server, Optional.ofNullable(heard.get(id)), id.equals(loads.getLeader())));
+              server, Optional.ofNullable(byServer.get(id)), id.equals(loads.getLeader())));
     }
     return new ArrayList<>(views.values());
   }

@@ -6,11 +6,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -46,9 +49,11 @@ final class ServerSession implements AutoCloseable {
   private final OwnDrain drain;
   private final ServerSettings settings;
   private final HeartbeatSource heartbeats;
-  private final SessionEvents events;
   private final ScheduleZone zone;
   private final LongSupplier nanoTicker;
+  private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
+  // Its thread stays: without the end of an event, this server opens no other session.
+  private final ExecutorService events = DaemonThreads.scheduler("zeppelin-cluster-session-events");
   private final ScheduledExecutorService loop =
       DaemonThreads.scheduler("zeppelin-cluster-heartbeat");
   private final ServerLease lease;
@@ -72,7 +77,6 @@ final class ServerSession implements AutoCloseable {
       OwnDrain drain,
       ServerSettings settings,
       HeartbeatSource heartbeats,
-      SessionEvents events,
       ScheduleZone zone,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
@@ -80,7 +84,6 @@ final class ServerSession implements AutoCloseable {
     this.drain = drain;
     this.settings = settings;
     this.heartbeats = heartbeats;
-    this.events = events;
     this.zone = zone;
     this.nanoTicker = nanoTicker;
     this.lease = new ServerLease(settings.sessionTimeoutNanos());
@@ -97,6 +100,10 @@ final class ServerSession implements AutoCloseable {
             });
     long periodNanos = settings.heartbeatIntervalNanos() / TICKS_PER_HEARTBEAT;
     DaemonThreads.repeat(loop, this::tick, 0, periodNanos, TimeUnit.NANOSECONDS);
+  }
+
+  void addListener(SessionListener listener) {
+    listeners.add(listener);
   }
 
   /** Returns the session while its lease is valid. */
@@ -156,10 +163,10 @@ final class ServerSession implements AutoCloseable {
           "Session lapsed, this server stops its work for the cluster server={} cause={}",
           identity.id(),
           problem.orElse("the leader does not answer"));
-      events.tell(listener -> listener.onLapsed(session.get()));
+      tell(listener -> listener.onLapsed(session.get()));
     } else {
       LOG.info("Session recovered server={}", identity.id());
-      events.tell(listener -> listener.onRecovered(session.get()));
+      tell(listener -> listener.onRecovered(session.get()));
     }
   }
 
@@ -196,7 +203,7 @@ final class ServerSession implements AutoCloseable {
     historyTerm = NO_TERM;
     nextTryNanos = nanoTicker.getAsLong();
     LOG.info("Session opened server={} session={}", identity.id(), session);
-    events.tell(listener -> listener.onSessionOpened(session));
+    tell(listener -> listener.onSessionOpened(session));
   }
 
   private void renew(String session, long sentNanos) {
@@ -264,7 +271,7 @@ final class ServerSession implements AutoCloseable {
     LOG.warn("Session lost session={} server={} reason={}", session, identity.id(), reason);
     problem = Optional.of("its session has ended: " + reason);
     mourning = true;
-    events.tell(
+    tell(
         listener -> listener.onSessionLost(session),
         () ->
             inLoop(
@@ -272,6 +279,32 @@ final class ServerSession implements AutoCloseable {
                   mourning = false;
                   nextTryNanos = nanoTicker.getAsLong();
                 }));
+  }
+
+  private void tell(Consumer<SessionListener> event) {
+    tell(event, () -> {});
+  }
+
+  /**
+   * Calls the listeners in order. If one throws an exception, the others are still called.
+   *
+   * @param then runs after every listener has returned
+   */
+  private void tell(Consumer<SessionListener> event, Runnable then) {
+    DaemonThreads.offer(
+        events,
+        () -> {
+          listeners.forEach(listener -> tell(listener, event));
+          then.run();
+        });
+  }
+
+  private static void tell(SessionListener listener, Consumer<SessionListener> event) {
+    try {
+      event.accept(listener);
+    } catch (RuntimeException | Error e) {
+      LOG.error("Session listener failed", e);
+    }
   }
 
   /** Sends a request and calls the handler in the loop. */
@@ -291,6 +324,7 @@ final class ServerSession implements AutoCloseable {
     Optional<String> session = lease.current();
     lease.closed();
     session.ifPresent(this::expire);
+    DaemonThreads.end(events);
   }
 
   private void expire(String session) {

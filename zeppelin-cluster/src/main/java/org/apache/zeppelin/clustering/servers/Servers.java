@@ -9,11 +9,16 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -31,14 +36,11 @@ public final class Servers implements AutoCloseable {
   private final Metadata metadata;
   private final ServerIdentity identity;
   private final HeartbeatSource heartbeats;
-  private final SessionEvents events;
   private final ServerSession session;
   private final SessionWait waiting;
   private final ScheduleZone zone = new ScheduleZone(TimeZone.getDefault());
   private final ServerDirectory directory;
-  private final StatusReader status;
   private final OwnDrain drain;
-  private final ServerDrains drains;
   private Watch drainWatch;
   private boolean started;
   private boolean closed;
@@ -62,15 +64,11 @@ public final class Servers implements AutoCloseable {
     this.metadata = Objects.requireNonNull(metadata, "metadata");
     this.identity = Objects.requireNonNull(identity, "identity");
     this.heartbeats = new HeartbeatSource(identity.id(), sampler, settings, nanoTicker);
-    this.events = new SessionEvents();
     this.drain = new OwnDrain(identity);
-    this.drains = new ServerDrains(metadata);
     this.session =
-        new ServerSession(
-            metadata, identity, drain, settings, heartbeats, events, zone, nanoTicker);
+        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, nanoTicker);
     this.waiting = new SessionWait(metadata, identity.id(), session, nanoTicker);
-    this.directory = new ServerDirectory(metadata);
-    this.status = new StatusReader(metadata, session::state, session::silentNanos);
+    this.directory = new ServerDirectory(metadata, session::state, session::silentNanos);
   }
 
   /** Starts to open a session, and retries until it succeeds. Does not block. */
@@ -79,7 +77,7 @@ public final class Servers implements AutoCloseable {
       throw new IllegalStateException("Already started or closed");
     }
     started = true;
-    events.add(waiting);
+    session.addListener(waiting);
     drainWatch = metadata.watch(drain);
     drain.startFrom(drainWatch.start());
     session.start();
@@ -182,7 +180,7 @@ public final class Servers implements AutoCloseable {
    * has received. Blocks for up to 1.5 s, and never fails.
    */
   public ClusterStatus status() {
-    return status.read();
+    return directory.status();
   }
 
   /**
@@ -226,7 +224,7 @@ public final class Servers implements AutoCloseable {
    * @throws MetadataException if the change cannot be committed
    */
   public void drain(String serverId, Drain processes) {
-    drains.set(serverId, Optional.of(processes));
+    setDrain(serverId, Optional.of(processes));
   }
 
   /**
@@ -236,7 +234,49 @@ public final class Servers implements AutoCloseable {
    * @throws MetadataException if the change cannot be committed
    */
   public void undrain(String serverId) {
-    drains.set(serverId, Optional.empty());
+    setDrain(serverId, Optional.empty());
+  }
+
+  /**
+   * Sets the drain in the metadata. The server reads this from the log and drains itself.
+   *
+   * @param drain empty to cancel the drain
+   */
+  private void setDrain(String serverId, Optional<Drain> drain) {
+    metadata.update(
+        Blocking.await(metadata.get(KEY_PREFIX + serverId)),
+        entry -> {
+          if (entry.isEmpty()) {
+            throw new ServerChangeException(
+                "Server "
+                    + serverId
+                    + " is not online. GET /api/cluster/servers lists the servers");
+          }
+          if (drain.isPresent()) {
+            requireAnother(serverId);
+          }
+          return drainCommands(entry.get(), drain);
+        });
+  }
+
+  static List<Command> drainCommands(Entry entry, Optional<Drain> drain) {
+    EntryValue server = EntryValue.server(Drain.put(entry.getValue().getServer(), drain));
+    return List.of(
+        EntryCommands.set(entry.getKey(), entry.getVersion(), server, entry.getSession()));
+  }
+
+  private void requireAnother(String serverId) {
+    boolean another =
+        Blocking.await(metadata.list(KEY_PREFIX)).stream()
+            .map(entry -> entry.getValue().getServer())
+            .filter(server -> server.getState() == ServerState.ONLINE)
+            .anyMatch(server -> !server.getId().equals(serverId));
+    if (!another) {
+      throw new ServerChangeException(
+          "Server "
+              + serverId
+              + " cannot be drained: no other server is ONLINE to take over its work");
+    }
   }
 
   /** The time zone in which notes are scheduled. */
@@ -246,7 +286,7 @@ public final class Servers implements AutoCloseable {
 
   /** Adds a listener. It receives only later events, so add it before {@link #start}. */
   public void addListener(SessionListener listener) {
-    events.add(Objects.requireNonNull(listener, "listener"));
+    session.addListener(Objects.requireNonNull(listener, "listener"));
   }
 
   /**
@@ -261,7 +301,6 @@ public final class Servers implements AutoCloseable {
         drainWatch.close();
       }
       session.close();
-      events.close();
     }
   }
 }

@@ -64,7 +64,7 @@ public class OwnDrainTest {
 
   private void drain() {
     List<Command> drain =
-        ServerDrains.commands(state.get("server/" + ID).get(), Optional.of(Drain.RESTART));
+        Servers.drainCommands(state.get("server/" + ID).get(), Optional.of(Drain.RESTART));
     assertEquals(ResultCode.OK, commit(drain));
   }
 
