@@ -10,7 +10,7 @@ import java.util.List;
 public interface PlacementPolicy {
 
   /**
-   * @param candidates servers that meet the {@link PlacementRules}, in any order
+   * @param candidates servers that meet the rules of {@link Placement}, in any order
    * @return the same servers, best first, ties broken by server id
    */
   List<Candidate> rank(PlacementRequest request, List<Candidate> candidates);
