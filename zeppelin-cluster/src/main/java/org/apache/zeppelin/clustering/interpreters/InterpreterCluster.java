@@ -46,7 +46,6 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessImport imports;
   private final ServerChoice choice;
   private final ProcessFinder finder;
-  private final SingleFlight sharedStarts;
   private final LostProcesses lost = new LostProcesses(REMEMBERED_LOSSES);
   private final LossDiagnosis losses;
   private final ProcessUse use;
@@ -107,11 +106,9 @@ public final class InterpreterCluster implements AutoCloseable {
             closeMillis);
     ProcessLauncher launcher =
         new ProcessLauncher(metadata, servers, local, managed, entries, manager, metrics.starts());
-    ProcessRetirement retirement =
-        new ProcessRetirement(metadata, servers, local, managed, entries);
     ProcessSuccession succession =
         new ProcessSuccession(
-            metadata, servers, local, managed, manager, entries, retirement, executor, metrics);
+            metadata, servers, local, managed, manager, entries, executor, metrics);
     this.older =
         new OlderProcesses(
             metadata, peers, manager, changes, executor, settings.stopTimeoutMillis(), nanoTicker);
@@ -119,9 +116,6 @@ public final class InterpreterCluster implements AutoCloseable {
     this.imports = new ProcessImport(metadata, servers, succession, settings.startTimeoutMillis());
 
     // Processes of all servers.
-    ProcessVerifier verifier =
-        new ProcessVerifier(id, peers, managed, local::plausible, callMillis);
-    StartClaims claims = new StartClaims(metadata, servers, retryingWriter);
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
     servers.details().reportWaiting(waiting::longest);
     this.choice =
@@ -129,22 +123,29 @@ public final class InterpreterCluster implements AutoCloseable {
             new Candidates(servers), placement, settings, nanoTicker, metrics, waiting);
     ProcessStarts starts =
         new ProcessStarts(
-            metadata, servers, peers, launcher, conf, choice, settings, release, local, claims);
+            metadata,
+            servers,
+            peers,
+            launcher,
+            conf,
+            choice,
+            settings,
+            release,
+            local,
+            retryingWriter);
     this.finder =
         new ProcessFinder(
             metadata,
             servers,
             peers,
-            verifier,
+            managed,
             succession,
-            retirement,
             starts,
             local,
             changes,
             settings,
             nanoTicker);
-    this.sharedStarts = new SingleFlight(finder, starts);
-    this.losses = new LossDiagnosis(metadata, verifier, lost, changes, callMillis, nanoTicker);
+    this.losses = new LossDiagnosis(metadata, finder, lost, changes, callMillis, nanoTicker);
     this.use =
         new ProcessUse(
             metadata, servers, peers, managed, manager, terminations, finder, settings, nanoTicker);
@@ -163,9 +164,9 @@ public final class InterpreterCluster implements AutoCloseable {
     this.watch =
         new ProcessWatch(metadata, id, changes, manager, succession, managed, local.groups(), lost);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
-    OrphanSweep orphans = new OrphanSweep(metadata, servers, local, managed, closeMillis);
     this.checks =
-        new ProcessChecks(servers, manager, succession, retirement, claims, orphans, executor);
+        new ProcessChecks(
+            metadata, servers, local, managed, manager, succession, starts, closeMillis, executor);
   }
 
   /**
@@ -248,7 +249,7 @@ public final class InterpreterCluster implements AutoCloseable {
    */
   public RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
     imports.await(request.interpreterGroupId());
-    return sharedStarts.find(request, listener);
+    return finder.find(request, listener);
   }
 
   /**
@@ -288,7 +289,7 @@ public final class InterpreterCluster implements AutoCloseable {
   public Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
       throws IOException {
     imports.await(request.interpreterGroupId());
-    Optional<RunningProcess> process = sharedStarts.startWarm(request, server, keepMillis);
+    Optional<RunningProcess> process = finder.startWarm(request, server, keepMillis);
     process.ifPresent(started -> warm().countStart());
     return process;
   }

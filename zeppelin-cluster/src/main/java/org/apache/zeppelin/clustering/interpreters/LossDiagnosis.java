@@ -25,7 +25,7 @@ public final class LossDiagnosis {
   private static final long RECHECK_MILLIS = 200;
 
   private final Metadata metadata;
-  private final ProcessVerifier verifier;
+  private final ProcessFinder finder;
   private final LostProcesses lost;
   private final KeyChanges changes;
   private final long waitMillis;
@@ -36,13 +36,13 @@ public final class LossDiagnosis {
    */
   LossDiagnosis(
       Metadata metadata,
-      ProcessVerifier verifier,
+      ProcessFinder finder,
       LostProcesses lost,
       KeyChanges changes,
       long waitMillis,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
-    this.verifier = verifier;
+    this.finder = finder;
     this.lost = lost;
     this.changes = changes;
     this.waitMillis = waitMillis;
@@ -77,7 +77,7 @@ public final class LossDiagnosis {
         Optional<Entry> entry =
             metadata.local().get(key).filter(e -> e.getEpoch() == process.epoch());
         boolean alive =
-            entry.isPresent() && verifier.verify(entry.get()) == ProcessVerifier.Verdict.ALIVE;
+            entry.isPresent() && finder.verify(entry.get()) == ProcessFinder.Verdict.ALIVE;
         Optional<ProcessEntry> stopping =
             entry
                 .map(e -> e.getValue().getProcess())

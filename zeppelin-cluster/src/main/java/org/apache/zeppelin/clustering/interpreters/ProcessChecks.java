@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -21,12 +28,17 @@ final class ProcessChecks implements AutoCloseable {
   private static final long CHECK_MILLIS = 2_000;
   private static final long LOST_CHECK_MILLIS = 5_000;
 
+  /** An orphan is ended at the second check, so within twice this time. */
+  private static final long ORPHAN_CHECK_MILLIS = 10_000;
+
+  private final Metadata metadata;
   private final Servers servers;
+  private final LocalInterpreters local;
+  private final ManagedProcesses managed;
   private final ProcessManager manager;
   private final ProcessSuccession succession;
-  private final ProcessRetirement retirement;
-  private final StartClaims claims;
-  private final OrphanSweep orphans;
+  private final ProcessStarts starts;
+  private final OrphanDecision orphans;
   private final Executor executor;
   private final ScheduledExecutorService thread = DaemonThreads.scheduler("cluster-checks");
 
@@ -34,19 +46,25 @@ final class ProcessChecks implements AutoCloseable {
    * @param executor runs what may block for long
    */
   ProcessChecks(
+      Metadata metadata,
       Servers servers,
+      LocalInterpreters local,
+      ManagedProcesses managed,
       ProcessManager manager,
       ProcessSuccession succession,
-      ProcessRetirement retirement,
-      StartClaims claims,
-      OrphanSweep orphans,
+      ProcessStarts starts,
+      long closeMillis,
       Executor executor) {
+    this.metadata = metadata;
     this.servers = servers;
+    this.local = local;
+    this.managed = managed;
     this.manager = manager;
     this.succession = succession;
-    this.retirement = retirement;
-    this.claims = claims;
-    this.orphans = orphans;
+    this.starts = starts;
+    this.orphans =
+        new OrphanDecision(
+            servers.id(), (closeMillis + ORPHAN_CHECK_MILLIS - 1) / ORPHAN_CHECK_MILLIS);
     this.executor = executor;
   }
 
@@ -60,17 +78,46 @@ final class ProcessChecks implements AutoCloseable {
           }
         });
     repeat(manager::checkUnannounced, CHECK_MILLIS);
-    repeat(() -> executor.execute(retirement::retry), CHECK_MILLIS);
+    repeat(() -> executor.execute(succession::retryUnfinished), CHECK_MILLIS);
     repeat(succession::resolve, CHECK_MILLIS);
     repeat(succession::takeOverLost, LOST_CHECK_MILLIS);
-    repeat(claims::deleteUnused, CHECK_MILLIS);
+    repeat(starts::deleteUnusedClaims, CHECK_MILLIS);
     repeat(manager::stopAnnounced, CHECK_MILLIS);
     repeat(warm::deleteVoid, CHECK_MILLIS);
-    repeat(orphans::look, OrphanSweep.CHECK_MILLIS);
+    repeat(this::endOrphans, ORPHAN_CHECK_MILLIS);
   }
 
   private void repeat(Runnable check, long millis) {
     DaemonThreads.repeat(thread, check, millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Ends processes that this server launched and that are not in the metadata. Never throws,
+   * because an exception would end the repeated checks.
+   */
+  private void endOrphans() {
+    try {
+      // In this order: a process that is launched after this line is left to the next check.
+      List<LaunchedProcess> seen = local.launched();
+      if (seen.isEmpty() || servers.session().isEmpty()) {
+        orphans.forget();
+        return;
+      }
+      Map<String, ProcessEntry> entries = new HashMap<>();
+      for (Entry entry : Blocking.await(metadata.list(ProcessCommands.key("")))) {
+        ProcessEntry process = entry.getValue().getProcess();
+        entries.put(process.getInterpreterGroupId(), process);
+      }
+      for (LaunchedProcess orphan : orphans.look(seen, entries, managed::isStarting)) {
+        LOGGER.warn("Ending interpreter process that is not in the metadata: {}", orphan);
+        local.end(orphan);
+      }
+    } catch (MetadataException e) {
+      LOGGER.debug("Orphan check skipped: metadata not readable", e);
+      orphans.forget();
+    } catch (RuntimeException e) {
+      LOGGER.warn("Orphan check failed", e);
+    }
   }
 
   private void sessionOpened(String session) {

@@ -2,8 +2,13 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,10 +20,13 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,26 +40,33 @@ final class ProcessFinder {
   private static final long RECHECK_MILLIS = 1_000;
   private static final long SESSION_RECHECK_MILLIS = 50;
 
+  enum Verdict {
+    ALIVE,
+    /** The process has ended but its entry still exists. */
+    GONE,
+    /** The manager has an open session but does not answer. */
+    UNKNOWN
+  }
+
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
-  private final ProcessVerifier verifier;
+  private final ManagedProcesses managed;
   private final ProcessSuccession succession;
-  private final ProcessRetirement retirement;
   private final ProcessStarts starts;
   private final LocalInterpreters local;
   private final KeyChanges changes;
   private final long startTimeoutMillis;
-  private final long sessionWaitMillis;
+  private final long callTimeoutMillis;
   private final LongSupplier nanoTicker;
+  private final Map<String, Flight> byGroup = new ConcurrentHashMap<>();
 
   ProcessFinder(
       Metadata metadata,
       Servers servers,
       Peers peers,
-      ProcessVerifier verifier,
+      ManagedProcesses managed,
       ProcessSuccession succession,
-      ProcessRetirement retirement,
       ProcessStarts starts,
       LocalInterpreters local,
       KeyChanges changes,
@@ -60,15 +75,72 @@ final class ProcessFinder {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
-    this.verifier = verifier;
+    this.managed = managed;
     this.succession = succession;
-    this.retirement = retirement;
     this.starts = starts;
     this.local = local;
     this.changes = changes;
     this.startTimeoutMillis = settings.startTimeoutMillis();
-    this.sessionWaitMillis = settings.callTimeoutMillis();
+    this.callTimeoutMillis = settings.callTimeoutMillis();
     this.nanoTicker = nanoTicker;
+  }
+
+  /**
+   * Shares one {@link #search} among the threads of this server that need the same process. The
+   * first thread searches; the others get its result or its error.
+   */
+  RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
+    Flight mine = new Flight(false);
+    Flight flight = byGroup.putIfAbsent(request.interpreterGroupId(), mine);
+    if (flight != null && flight.warm) {
+      flight.process.join();
+      return find(request, listener);
+    }
+    if (flight != null) {
+      flight.join(listener);
+      return result(flight);
+    }
+    mine.join(listener);
+    try {
+      mine.process.complete(search(request, mine::tell));
+    } catch (IOException | RuntimeException | Error e) {
+      mine.process.completeExceptionally(e);
+    } finally {
+      byGroup.remove(request.interpreterGroupId(), mine);
+    }
+    return result(mine);
+  }
+
+  /**
+   * Starts a warm process, unless a thread searches for the process. Threads that come later search
+   * after this start, so they get its process, but never its error.
+   */
+  Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
+      throws IOException {
+    Flight mine = new Flight(true);
+    if (byGroup.putIfAbsent(request.interpreterGroupId(), mine) != null) {
+      return Optional.empty();
+    }
+    try {
+      return starts.claimWarm(request, server, keepMillis);
+    } finally {
+      byGroup.remove(request.interpreterGroupId(), mine);
+      mine.process.complete(null);
+    }
+  }
+
+  private static RunningProcess result(Flight flight) throws IOException {
+    try {
+      return flight.process.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException) {
+        throw (IOException) e.getCause();
+      }
+      if (e.getCause() instanceof RuntimeException) {
+        throw (RuntimeException) e.getCause();
+      }
+      throw e;
+    }
   }
 
   /**
@@ -77,7 +149,7 @@ final class ProcessFinder {
    * @throws LaunchException when no server could start it; contains the cause of each server
    * @throws IOException when it neither runs nor fails within the start timeout
    */
-  RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
+  private RunningProcess search(GroupRequest request, WaitListener listener) throws IOException {
     String key = ProcessCommands.key(request.interpreterGroupId());
     long deadline = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(startTimeoutMillis);
     String lastObstacle = "";
@@ -94,8 +166,8 @@ final class ProcessFinder {
           break;
         case ATTACH:
           RunningProcess process = RunningProcess.of(entry.get());
-          ProcessVerifier.Verdict verdict = verifier.verify(entry.get());
-          if (verdict == ProcessVerifier.Verdict.ALIVE) {
+          Verdict verdict = verify(entry.get());
+          if (verdict == Verdict.ALIVE) {
             Optional<String> unreachable = unreachable(entry.get());
             if (unreachable.isEmpty()) {
               return process;
@@ -109,7 +181,7 @@ final class ProcessFinder {
             break;
           }
           lastObstacle = process + " could not be verified: its manager does not answer";
-          if (verdict == ProcessVerifier.Verdict.GONE) {
+          if (verdict == Verdict.GONE) {
             Blocking.await(metadata.commit(ProcessCommands.remove(entry.get())));
           } else {
             await(change, RECHECK_MILLIS);
@@ -139,6 +211,40 @@ final class ProcessFinder {
             + startTimeoutMillis
             + " ms: "
             + lastObstacle);
+  }
+
+  /** Checks with the manager whether the process of an entry still runs. */
+  Verdict verify(Entry entry) {
+    ProcessEntry process = entry.getValue().getProcess();
+    ProcessRef ref = RunningProcess.of(entry).ref();
+    try {
+      if (process.getManager().equals(servers.id())) {
+        managed.require(ref);
+      } else {
+        peers.callIdempotent(
+            process.getManager(),
+            callTimeoutMillis,
+            RpcCall.of(client -> client.checkProcess(ref)));
+      }
+    } catch (StaleException e) {
+      LOGGER.info(
+          "Interpreter process has ended, its entry still exists entry={}: {}",
+          entry.getKey(),
+          e.getMessage());
+      return Verdict.GONE;
+    } catch (TException e) {
+      LOGGER.warn(
+          "Process check failed manager={} entry={}", process.getManager(), entry.getKey(), e);
+      return Verdict.UNKNOWN;
+    }
+    if (!local.plausible(process)) {
+      LOGGER.warn(
+          "Pid of the entry belongs to another process entry={} pid={}",
+          entry.getKey(),
+          process.getPid());
+      return Verdict.GONE;
+    }
+    return Verdict.ALIVE;
   }
 
   /** Why this server cannot connect to a process of another manager; empty if it can. */
@@ -177,7 +283,7 @@ final class ProcessFinder {
           adopt(entry.get());
           break;
         case ATTACH:
-          switch (verifier.verify(entry.get())) {
+          switch (verify(entry.get())) {
             case ALIVE:
               return Optional.of(RunningProcess.of(entry.get()));
             case GONE:
@@ -251,7 +357,7 @@ final class ProcessFinder {
 
   /** Returns this server's session. Waits briefly while it is being opened or renewed. */
   private String session() throws IOException {
-    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(sessionWaitMillis);
+    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(callTimeoutMillis);
     while (servers.session().isEmpty() && end - nanoTicker.getAsLong() > 0) {
       pause();
     }
@@ -272,7 +378,7 @@ final class ProcessFinder {
 
   private void retire(Entry entry) throws IOException {
     try {
-      retirement.retire(entry);
+      succession.retire(entry);
     } catch (StaleException e) {
       LOGGER.debug("Process already retired by another server entry={}", entry.getKey());
     }
@@ -290,6 +396,39 @@ final class ProcessFinder {
       throw new IOException("Interrupted while waiting for an interpreter process", e);
     } catch (ExecutionException e) {
       throw new IOException(e);
+    }
+  }
+
+  private static final class Flight {
+    private final CompletableFuture<RunningProcess> process = new CompletableFuture<>();
+    private final List<WaitListener> listeners = new CopyOnWriteArrayList<>();
+    private final boolean warm;
+    private volatile String reason;
+
+    Flight(boolean warm) {
+      this.warm = warm;
+    }
+
+    void join(WaitListener listener) {
+      listeners.add(listener);
+      String waitingFor = reason;
+      if (waitingFor != null) {
+        tell(listener, waitingFor);
+      }
+    }
+
+    void tell(String waitingFor) {
+      reason = waitingFor;
+      listeners.forEach(l -> tell(l, waitingFor));
+    }
+
+    /** A paragraph that was removed meanwhile must not end the search for the others. */
+    private static void tell(WaitListener listener, String waitingFor) {
+      try {
+        listener.waiting(waitingFor);
+      } catch (RuntimeException e) {
+        LOGGER.info("Reason for waiting not shown in a paragraph", e);
+      }
     }
   }
 }

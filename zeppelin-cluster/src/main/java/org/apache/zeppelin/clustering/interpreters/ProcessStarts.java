@@ -7,10 +7,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -28,7 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts a process under a claim. Tries the servers in the order of the placement and collects the
- * causes of failures.
+ * causes of failures. Deletes the claims with which this server has started no process: while a
+ * claim exists, no server can start the process of the group. Thread-safe.
  */
 final class ProcessStarts {
 
@@ -43,7 +48,10 @@ final class ProcessStarts {
   private final InterpreterSettings settings;
   private final String release;
   private final LocalInterpreters local;
-  private final StartClaims claims;
+  private final RetryingWriter retryingWriter;
+
+  /** The groups whose claim is in use. Add a group before its claim is committed. */
+  private final Set<String> inUse = ConcurrentHashMap.newKeySet();
 
   ProcessStarts(
       Metadata metadata,
@@ -55,7 +63,7 @@ final class ProcessStarts {
       InterpreterSettings settings,
       String release,
       LocalInterpreters local,
-      StartClaims claims) {
+      RetryingWriter retryingWriter) {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
@@ -65,7 +73,7 @@ final class ProcessStarts {
     this.settings = settings;
     this.release = release;
     this.local = local;
-    this.claims = claims;
+    this.retryingWriter = retryingWriter;
   }
 
   /**
@@ -77,7 +85,7 @@ final class ProcessStarts {
    */
   Optional<RunningProcess> claim(GroupRequest request, String session, WaitListener listener)
       throws IOException {
-    claims.begin(request.interpreterGroupId());
+    inUse.add(request.interpreterGroupId());
     try {
       Result claim =
           Blocking.await(metadata.commit(ProcessCommands.claim(request, servers.id(), session)));
@@ -85,7 +93,7 @@ final class ProcessStarts {
           ? Optional.of(start(request, claim.getIndex(), listener))
           : Optional.empty();
     } finally {
-      claims.end(request.interpreterGroupId());
+      inUse.remove(request.interpreterGroupId());
     }
   }
 
@@ -100,7 +108,7 @@ final class ProcessStarts {
     String group = request.interpreterGroupId();
     String session = servers.requireSession();
     List<Command> commands = ProcessCommands.claim(request, servers.id(), session);
-    claims.begin(group);
+    inUse.add(group);
     try {
       Result claim =
           Blocking.await(
@@ -109,10 +117,10 @@ final class ProcessStarts {
           ? Optional.of(startOn(server, request, claim.getIndex()))
           : Optional.empty();
     } catch (TException | IOException | RuntimeException e) {
-      claims.release(group);
+      releaseClaim(group);
       throw new IOException(message(e), e);
     } finally {
-      claims.end(group);
+      inUse.remove(group);
     }
   }
 
@@ -121,7 +129,7 @@ final class ProcessStarts {
     try {
       return tryServers(configured(request), epoch, listener);
     } catch (IOException | RuntimeException e) {
-      claims.release(request.interpreterGroupId());
+      releaseClaim(request.interpreterGroupId());
       throw e;
     }
   }
@@ -262,6 +270,48 @@ final class ProcessStarts {
         "Another server has taken over the start of interpreter "
             + request.settingName()
             + ". Run the paragraph again.");
+  }
+
+  /**
+   * Deletes the group's claim if it still belongs to this server. Without a majority, the deletion
+   * is retried.
+   */
+  private void releaseClaim(String interpreterGroupId) {
+    String key = ProcessCommands.key(interpreterGroupId);
+    try {
+      Optional<Entry> claim = Blocking.await(metadata.get(key)).filter(this::isOwnClaim);
+      if (claim.isPresent()) {
+        Blocking.await(metadata.commit(ProcessCommands.remove(claim.get())));
+      }
+    } catch (MetadataException e) {
+      LOGGER.warn("Claim not deleted yet, retrying group={}", interpreterGroupId, e);
+      metadata
+          .local()
+          .get(key)
+          .filter(this::isOwnClaim)
+          .ifPresent(claim -> retryingWriter.commit(key, ProcessCommands.remove(claim)));
+    }
+  }
+
+  /**
+   * Deletes the claims of this server that are not in use. Their commits have timed out, but were
+   * applied later. Does not block.
+   */
+  void deleteUnusedClaims() {
+    for (Entry entry : metadata.local().list(ProcessCommands.key(""))) {
+      // After the read: a start that uses this claim has ended, or is found here.
+      if (isOwnClaim(entry)
+          && !inUse.contains(entry.getValue().getProcess().getInterpreterGroupId())) {
+        LOGGER.info("Deleting unused claim entry={}", entry.getKey());
+        // If this commit fails, the next call repeats it.
+        metadata.commit(ProcessCommands.remove(entry));
+      }
+    }
+  }
+
+  private boolean isOwnClaim(Entry entry) {
+    ProcessEntry process = entry.getValue().getProcess();
+    return servers.id().equals(process.getManager()) && !process.isSetHost();
   }
 
   private static String message(Exception e) {

@@ -2,27 +2,34 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the managers of processes. Takes over processes from lost or drained servers, and
- * releases processes that other servers have taken over. Keeps this server the manager of its
- * processes when it gets a new session. Thread-safe.
+ * Changes the managers of processes. Takes over processes from lost or drained servers, ends those
+ * that it cannot take over, and releases processes that other servers have taken over. Keeps this
+ * server the manager of its processes when it gets a new session. Thread-safe.
  */
 final class ProcessSuccession {
 
@@ -34,9 +41,10 @@ final class ProcessSuccession {
   private final ManagedProcesses managed;
   private final ProcessManager manager;
   private final EntryChanges changes;
-  private final ProcessRetirement retirement;
   private final Executor executor;
   private final ProcessMetrics metrics;
+  private final Map<String, Entry> unfinished = new ConcurrentHashMap<>();
+  private final Set<String> retrying = ConcurrentHashMap.newKeySet();
 
   ProcessSuccession(
       Metadata metadata,
@@ -45,7 +53,6 @@ final class ProcessSuccession {
       ManagedProcesses managed,
       ProcessManager manager,
       EntryChanges changes,
-      ProcessRetirement retirement,
       Executor executor,
       ProcessMetrics metrics) {
     this.metadata = metadata;
@@ -54,7 +61,6 @@ final class ProcessSuccession {
     this.managed = managed;
     this.manager = manager;
     this.changes = changes;
-    this.retirement = retirement;
     this.executor = executor;
     this.metrics = metrics;
   }
@@ -94,7 +100,7 @@ final class ProcessSuccession {
       LOGGER.warn("Interpreter process not taken over entry={}: {}", mine.getKey(), e.getMessage());
       String reason =
           "server " + former + ", which managed the process, was lost, and " + e.getMessage();
-      retirement.lost(mine, reason);
+      retire(mine, ProcessCommands.lost(mine, reason, servers.requireSession()));
       return;
     }
     ManagedProcess adopted = manager.manage(process, mine);
@@ -152,7 +158,7 @@ final class ProcessSuccession {
   private boolean isLost(Optional<Entry> entry, Predicate<String> sessionOpen) {
     ClaimDecision next = ClaimDecision.of(entry, sessionOpen);
     return (next == ClaimDecision.ADOPT || next == ClaimDecision.RETIRE)
-        && !retirement.isUnfinished(entry.get());
+        && !isUnfinished(entry.get());
   }
 
   /** Takes over the process, or ends it if that is not possible. */
@@ -161,7 +167,101 @@ final class ProcessSuccession {
     if (process.getState() == ProcessState.RUNNING && !process.isExisting()) {
       adopt(entry);
     } else {
-      retirement.retire(entry);
+      retire(entry);
+    }
+  }
+
+  /**
+   * Ends the process of another server's entry. This server first takes over the entry. So only one
+   * server at a time calls the old address, and none does after the address is reused. The entry is
+   * deleted only after the process has ended; until then no server starts another process for the
+   * group.
+   *
+   * @throws StaleException when another server changed the entry first
+   * @throws IOException when the process may still run; {@link #retryUnfinished} tries again
+   */
+  void retire(Entry entry) throws IOException, StaleException {
+    ProcessEntry process = entry.getValue().getProcess().deepCopy();
+    String session = servers.requireSession();
+    process.setManager(servers.id());
+    process.setManagerSession(session);
+    Entry mine = entry.deepCopy();
+    mine.setValue(EntryValue.process(process));
+    retire(entry, ProcessCommands.stopping(mine, session));
+  }
+
+  private void retire(Entry entry, List<Command> announcement) throws IOException, StaleException {
+    String group = entry.getValue().getProcess().getInterpreterGroupId();
+    managed.taking(group);
+    try {
+      Entry stopping = changes.commit(entry, announcement);
+      LOGGER.info("Retiring interpreter process, its manager is lost entry={}", entry.getKey());
+      finishOrKeep(stopping);
+    } finally {
+      managed.taken(group);
+    }
+  }
+
+  private void finishOrKeep(Entry stopping) throws IOException {
+    try {
+      finish(stopping);
+    } catch (IOException | MetadataException e) {
+      unfinished.put(stopping.getKey(), stopping);
+      throw e;
+    }
+  }
+
+  /** True if {@link #retryUnfinished} ends the process of this entry. */
+  private boolean isUnfinished(Entry entry) {
+    Entry stopping = unfinished.get(entry.getKey());
+    return stopping != null && stopping.getVersion() == entry.getVersion();
+  }
+
+  private void finish(Entry stopping) throws IOException {
+    Optional<Entry> now = Blocking.await(metadata.get(stopping.getKey()));
+    if (now.filter(entry -> entry.getVersion() == stopping.getVersion()).isEmpty()) {
+      // The process has ended, or another server ends it. Its address can belong to another one.
+      return;
+    }
+    Optional<Entry> next = next(stopping);
+    if (next.isPresent()) {
+      LOGGER.info(
+          "Interpreter process has ended, another one uses its port entry={} other={}",
+          stopping.getKey(),
+          next.get().getKey());
+    } else {
+      local.retire(stopping.getValue().getProcess());
+    }
+    Blocking.await(metadata.commit(ProcessCommands.remove(stopping)));
+  }
+
+  /** Returns a newer process at the same address. It proves that the old process has ended. */
+  private Optional<Entry> next(Entry stopping) {
+    ProcessEntry process = stopping.getValue().getProcess();
+    return metadata.local().list(ProcessCommands.key("")).stream()
+        .filter(entry -> entry.getEpoch() > stopping.getEpoch())
+        .filter(entry -> process.getHost().equals(entry.getValue().getProcess().getHost()))
+        .filter(entry -> process.getPort() == entry.getValue().getProcess().getPort())
+        .findFirst();
+  }
+
+  /** Tries again to end the remaining processes. Skips those that another call tries to end. */
+  void retryUnfinished() {
+    DaemonThreads.forEach("cluster-process-end", List.copyOf(unfinished.values()), this::retry);
+  }
+
+  private void retry(Entry stopping) {
+    if (!retrying.add(stopping.getKey())) {
+      return;
+    }
+    try {
+      finish(stopping);
+      unfinished.remove(stopping.getKey(), stopping);
+      LOGGER.info("Interpreter process ended after a retry entry={}", stopping.getKey());
+    } catch (IOException | MetadataException e) {
+      LOGGER.debug("Interpreter process not ended yet entry={}", stopping.getKey(), e);
+    } finally {
+      retrying.remove(stopping.getKey());
     }
   }
 

@@ -40,7 +40,6 @@ public class ProcessFinderTest {
           null,
           null,
           null,
-          null,
           changes,
           new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
           () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));

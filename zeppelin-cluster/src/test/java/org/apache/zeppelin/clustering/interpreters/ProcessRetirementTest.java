@@ -33,8 +33,16 @@ public class ProcessRetirementTest {
   private final Servers servers = mock(Servers.class);
   private final LocalInterpreters local = mock(LocalInterpreters.class);
   private final ManagedProcesses managed = new ManagedProcesses("me");
-  private final ProcessRetirement retirement =
-      new ProcessRetirement(metadata, servers, local, managed, new EntryChanges(metadata, managed));
+  private final ProcessSuccession succession =
+      new ProcessSuccession(
+          metadata,
+          servers,
+          local,
+          managed,
+          mock(ProcessManager.class),
+          new EntryChanges(metadata, managed),
+          Runnable::run,
+          new ProcessMetrics(System::nanoTime));
   private final Entry old = entry("old", 5, 4000);
 
   /** The entry after this server has taken it over to end the process. */
@@ -60,14 +68,14 @@ public class ProcessRetirementTest {
   @Test
   public void processOfALostManagerIsEnded() throws Exception {
     when(view.list("process/")).thenReturn(List.of(old, entry("next", 8, 4001)));
-    retirement.retire(old);
+    succession.retire(old);
     verify(local).retire(any());
   }
 
   @Test
   public void newerProcessOnTheSamePortIsNotEnded() throws Exception {
     when(view.list("process/")).thenReturn(List.of(old, entry("next", 8, 4000)));
-    retirement.retire(old);
+    succession.retire(old);
     verify(local, never()).retire(any());
   }
 
@@ -76,7 +84,7 @@ public class ProcessRetirementTest {
   public void processThatAnotherServerHasEndedIsNotEndedAgain() throws Exception {
     when(view.list("process/")).thenReturn(List.of());
     when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(Optional.empty()));
-    retirement.retire(old);
+    succession.retire(old);
     verify(local, never()).retire(any());
   }
 }

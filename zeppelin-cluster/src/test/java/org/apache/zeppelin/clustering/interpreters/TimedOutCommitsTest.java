@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -61,8 +62,6 @@ public class TimedOutCommitsTest {
   private final LocalProcess process = mock(LocalProcess.class);
   private final ManagedProcesses managed = new ManagedProcesses("me");
   private final EntryChanges changes = new EntryChanges(metadata, managed);
-  private final ProcessRetirement retirement =
-      new ProcessRetirement(metadata, servers, local, managed, changes);
   private final TerminationBroadcaster terminations = mock(TerminationBroadcaster.class);
   private final ProcessManager manager =
       new ProcessManager(
@@ -79,9 +78,19 @@ public class TimedOutCommitsTest {
       new ProcessLauncher(metadata, servers, local, managed, changes, manager, metrics.starts());
   private final ProcessSuccession succession =
       new ProcessSuccession(
-          metadata, servers, local, managed, manager, changes, retirement, Runnable::run, metrics);
-  private final StartClaims claims =
-      new StartClaims(metadata, servers, (key, commands) -> commit(commands));
+          metadata, servers, local, managed, manager, changes, Runnable::run, metrics);
+  private final ProcessStarts starts =
+      new ProcessStarts(
+          metadata,
+          servers,
+          mock(Peers.class),
+          launcher,
+          new PendingConf(metadata, servers),
+          mock(ServerChoice.class),
+          new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
+          "test",
+          local,
+          (key, commands) -> commit(commands));
   private final List<List<Command>> timedOut = new ArrayList<>();
   private MetadataState state = MetadataState.empty();
   private boolean silent;
@@ -249,7 +258,7 @@ public class TimedOutCommitsTest {
   public void processIsEndedIfTheCommitOfItsRetirementWasApplied() throws Exception {
     Entry entry = processOfALostManager(ProcessState.STOPPING);
     silent = true;
-    assertThrows(MetadataUnavailableException.class, () -> retirement.retire(entry));
+    assertThrows(MetadataUnavailableException.class, () -> succession.retire(entry));
     applyTimedOut();
     succession.resolve();
     verify(local).retire(any());
@@ -271,42 +280,40 @@ public class TimedOutCommitsTest {
 
   @Test
   public void claimIsDeletedIfItsCommitTimedOutAndWasApplied() {
-    ProcessStarts starts =
-        new ProcessStarts(
-            metadata,
-            servers,
-            mock(Peers.class),
-            launcher,
-            new PendingConf(metadata, servers),
-            mock(ServerChoice.class),
-            new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
-            "test",
-            local,
-            claims);
     silent = true;
     assertThrows(
         MetadataUnavailableException.class, () -> starts.claim(REQUEST, "mine", reason -> {}));
     applyTimedOut();
     assertTrue(state.get(KEY).isPresent());
-    claims.deleteUnused();
+    starts.deleteUnusedClaims();
     assertEquals(Optional.empty(), state.get(KEY));
   }
 
   @Test
   public void claimInUseIsNotDeleted() {
-    claims.begin(GROUP);
-    apply(ProcessCommands.claim(REQUEST, "me", "mine"));
-    claims.deleteUnused();
+    // Checks after the claim is applied, and before the start has the result.
+    doAnswer(
+            call -> {
+              apply(call.getArgument(0));
+              doAnswer(next -> commit(next.getArgument(0))).when(metadata).commit(any());
+              starts.deleteUnusedClaims();
+              return CompletableFuture.failedFuture(
+                  new MetadataUnavailableException("no answer", List.of(), null));
+            })
+        .when(metadata)
+        .commit(any());
+    assertThrows(
+        MetadataUnavailableException.class, () -> starts.claim(REQUEST, "mine", reason -> {}));
     assertTrue(state.get(KEY).isPresent());
-    claims.end(GROUP);
-    claims.deleteUnused();
+
+    starts.deleteUnusedClaims();
     assertEquals(Optional.empty(), state.get(KEY));
   }
 
   @Test
   public void claimOfAnotherServerIsNotDeleted() {
     apply(ProcessCommands.claim(REQUEST, "other", "theirs"));
-    claims.deleteUnused();
+    starts.deleteUnusedClaims();
     assertTrue(state.get(KEY).isPresent());
   }
 }
