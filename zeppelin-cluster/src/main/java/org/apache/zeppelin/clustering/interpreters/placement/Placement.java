@@ -56,7 +56,9 @@ public final class Placement {
     }
     List<Candidate> admitted = new ArrayList<>();
     List<Obstacle> obstacles = new ArrayList<>();
-    for (Candidate server : sortedById(servers)) {
+    List<Candidate> byId = new ArrayList<>(servers);
+    byId.sort(Comparator.comparing(Candidate::server));
+    for (Candidate server : byId) {
       Optional<Obstacle> obstacle = obstacle(request, server);
       obstacle.ifPresentOrElse(obstacles::add, () -> admitted.add(server));
     }
@@ -138,12 +140,6 @@ public final class Placement {
 
   private static Optional<Obstacle> obstacle(Obstacle.Kind kind, Candidate server, String what) {
     return Optional.of(new Obstacle(kind, server.server(), what));
-  }
-
-  private static List<Candidate> sortedById(List<Candidate> servers) {
-    List<Candidate> sorted = new ArrayList<>(servers);
-    sorted.sort(Comparator.comparing(Candidate::server));
-    return sorted;
   }
 
   private static PlacementDecision explain(PlacementRequest request, List<Obstacle> obstacles) {

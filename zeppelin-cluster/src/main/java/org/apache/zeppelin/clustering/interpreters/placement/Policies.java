@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters.placement;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 
 /** The built-in placement policies, by their name in the settings. */
@@ -72,7 +71,10 @@ public final class Policies {
               + "' but must be one of "
               + String.join(", ", policies.keySet()));
     }
-    return (request, candidates) -> sorted(candidates, policy.apply(request));
+    return (request, candidates) ->
+        candidates.stream()
+            .sorted(policy.apply(request).thenComparing(BY_ID))
+            .collect(Collectors.toList());
   }
 
   /** The weighted sum of CPU usage, memory usage and processes per core. An idle server has 0. */
@@ -80,11 +82,5 @@ public final class Policies {
     return settings.cpuWeight * server.cpuWithPending(settings.pendingCpuThousandths)
         + settings.memoryWeight * server.memoryWithPending(settings.pendingMemoryBytes)
         + settings.processWeight * server.processes() / server.cores();
-  }
-
-  private static List<Candidate> sorted(List<Candidate> candidates, Comparator<Candidate> order) {
-    List<Candidate> ranked = new ArrayList<>(candidates);
-    ranked.sort(order.thenComparing(BY_ID));
-    return ranked;
   }
 }
