@@ -46,15 +46,12 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessImport imports;
   private final ServerChoice choice;
   private final ProcessFinder finder;
-  private final LostProcesses lost = new LostProcesses(REMEMBERED_LOSSES);
   private final LossDiagnosis losses;
   private final ProcessUse use;
   private final RunRegistry runs;
-  private final ProcessMoves moves;
   private final ProcessControl control;
   private final EventRelay events;
   private final InterpreterRpc rpc;
-  private final ProcessWatch watch;
   private final RemovedNotes removedNotes;
   private final ProcessChecks checks;
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
@@ -145,35 +142,44 @@ public final class InterpreterCluster implements AutoCloseable {
             changes,
             settings,
             nanoTicker);
-    this.losses = new LossDiagnosis(metadata, finder, lost, changes, callMillis, nanoTicker);
+    this.losses =
+        new LossDiagnosis(metadata, finder, REMEMBERED_LOSSES, changes, callMillis, nanoTicker);
     this.use =
         new ProcessUse(
             metadata, servers, peers, managed, manager, terminations, finder, settings, nanoTicker);
     this.runs = new RunRegistry(metadata, id, peers, managed, use, callMillis);
     servers.details().add(new ProcessReport(managed, runs.ofProcesses(), nanoTicker)::addTo);
-    this.moves =
-        new ProcessMoves(metadata, servers, peers, managed, manager, runs, settings, nanoTicker);
-    this.control = new ProcessControl(metadata, servers, peers, conf, use, moves, settings);
+    this.control =
+        new ProcessControl(
+            metadata, servers, peers, conf, use, managed, manager, runs, settings, nanoTicker);
     this.events = new EventRelay(peers, id, callMillis);
 
     // Calls, changes and checks to which this server reacts.
     EventInbox inbox = new EventInbox(events, REMEMBERED_EVENT_SENDERS);
     this.rpc =
         new InterpreterRpc(
-            metadata, id, launcher, succession, managed, use, moves, runs, inbox, local.groups());
-    this.watch =
-        new ProcessWatch(metadata, id, changes, manager, succession, managed, local.groups(), lost);
+            metadata, id, launcher, succession, managed, use, control, runs, inbox, local.groups());
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     this.checks =
         new ProcessChecks(
-            metadata, servers, local, managed, manager, succession, starts, closeMillis, executor);
+            metadata,
+            servers,
+            local,
+            managed,
+            manager,
+            succession,
+            starts,
+            changes,
+            losses,
+            closeMillis,
+            executor);
   }
 
   /**
    * Starts to follow the log and to report processes. Call before this server's session is opened.
    */
   public void start() {
-    registered = metadata.watch(watch);
+    registered = metadata.watch(checks);
     removals = metadata.watch(removedNotes);
     servers.heartbeats().reportProcesses(managed::alive);
     servers.heartbeats().reportRuns(runs::counts);
@@ -353,7 +359,7 @@ public final class InterpreterCluster implements AutoCloseable {
    * @throws MetadataException when the leader does not report what runs
    */
   public int giveAway(Drain drain, boolean all) {
-    return moves.giveAway(drain, all, usedByRuns.get());
+    return control.giveAway(drain, all, usedByRuns.get());
   }
 
   /** Stops the processes that this server manages, as Zeppelin does when it stops. */

@@ -34,7 +34,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   private final ProcessSuccession succession;
   private final ManagedProcesses managed;
   private final ProcessUse use;
-  private final ProcessMoves moves;
+  private final ProcessControl control;
   private final RunRegistry runs;
   private final EventInbox inbox;
   private final LocalGroups groups;
@@ -46,7 +46,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       ProcessSuccession succession,
       ManagedProcesses managed,
       ProcessUse use,
-      ProcessMoves moves,
+      ProcessControl control,
       RunRegistry runs,
       EventInbox inbox,
       LocalGroups groups) {
@@ -56,7 +56,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     this.succession = succession;
     this.managed = managed;
     this.use = use;
-    this.moves = moves;
+    this.control = control;
     this.runs = runs;
     this.inbox = inbox;
     this.groups = groups;
@@ -138,7 +138,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   @Override
   public void moveProcess(ProcessRef process, String server) throws TException {
     try {
-      moves.move(process, server);
+      control.moveHere(process, server);
     } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
     }

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds out whether a process was lost after a call to it failed. If its host has crashed, this is
  * known only after the manager's session has ended and another server has tried to take over the
- * process.
+ * process. Stores why processes were lost, for the runs that failed with them. Thread-safe.
  */
 public final class LossDiagnosis {
 
@@ -26,32 +27,28 @@ public final class LossDiagnosis {
 
   private final Metadata metadata;
   private final ProcessFinder finder;
-  private final LostProcesses lost;
+  private final Map<String, Loss> byGroup;
   private final KeyChanges changes;
   private final long waitMillis;
   private final LongSupplier nanoTicker;
 
   /**
+   * @param capacity number of groups whose last loss is kept
    * @param waitMillis how long to wait until the state of the process is known
    */
   LossDiagnosis(
       Metadata metadata,
       ProcessFinder finder,
-      LostProcesses lost,
+      int capacity,
       KeyChanges changes,
       long waitMillis,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.finder = finder;
-    this.lost = lost;
+    this.byGroup = BoundedMap.fifo(capacity);
     this.changes = changes;
     this.waitMillis = waitMillis;
     this.nanoTicker = nanoTicker;
-  }
-
-  /** Why the group last lost a process; empty if this server has not recorded a loss. */
-  public Optional<String> last(String interpreterGroupId) {
-    return lost.last(interpreterGroupId);
   }
 
   /**
@@ -67,7 +64,7 @@ public final class LossDiagnosis {
     try {
       while (true) {
         CompletableFuture<Void> change = changes.next(key);
-        Optional<String> reason = lost.of(group, process.epoch());
+        Optional<String> reason = recorded(group, process.epoch());
         if (reason.isPresent() || last) {
           return reason.isPresent() || !gone
               ? reason
@@ -94,7 +91,34 @@ public final class LossDiagnosis {
       }
     } catch (IOException e) {
       LOGGER.debug("State of interpreter process unknown process={}", process, e);
-      return lost.of(group, process.epoch());
+      return recorded(group, process.epoch());
     }
+  }
+
+  private static final class Loss {
+    private final long epoch;
+    private final String reason;
+
+    private Loss(long epoch, String reason) {
+      this.epoch = epoch;
+      this.reason = reason;
+    }
+  }
+
+  synchronized void add(String interpreterGroupId, long epoch, String reason) {
+    byGroup.remove(interpreterGroupId);
+    byGroup.put(interpreterGroupId, new Loss(epoch, reason));
+  }
+
+  /** Why the group's process of that epoch was lost; empty if it was not lost. */
+  synchronized Optional<String> recorded(String interpreterGroupId, long epoch) {
+    return Optional.ofNullable(byGroup.get(interpreterGroupId))
+        .filter(loss -> loss.epoch == epoch)
+        .map(loss -> loss.reason);
+  }
+
+  /** Why the group last lost a process; empty if this server has not recorded a loss. */
+  public synchronized Optional<String> last(String interpreterGroupId) {
+    return Optional.ofNullable(byGroup.get(interpreterGroupId)).map(loss -> loss.reason);
   }
 }

@@ -359,13 +359,9 @@ final class ProcessFinder {
   private String session() throws IOException {
     long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(callTimeoutMillis);
     while (servers.session().isEmpty() && end - nanoTicker.getAsLong() > 0) {
-      pause();
+      await(new CompletableFuture<>(), SESSION_RECHECK_MILLIS);
     }
     return servers.requireSession();
-  }
-
-  private static void pause() throws IOException {
-    await(new CompletableFuture<>(), SESSION_RECHECK_MILLIS);
   }
 
   private void adopt(Entry entry) throws IOException {

@@ -8,15 +8,15 @@ import org.junit.Test;
 
 public class LostProcessesTest {
 
-  private final LostProcesses lost = new LostProcesses(2);
+  private final LossDiagnosis lost = new LossDiagnosis(null, null, 2, null, 0, null);
 
   @Test
   public void reasonBelongsToOneEpoch() {
     lost.add("g", 7, "its host failed");
-    assertEquals(Optional.of("its host failed"), lost.of("g", 7));
-    assertEquals(Optional.empty(), lost.of("g", 8));
+    assertEquals(Optional.of("its host failed"), lost.recorded("g", 7));
+    assertEquals(Optional.empty(), lost.recorded("g", 8));
     lost.add("g", 9, "its host failed again");
-    assertEquals(Optional.empty(), lost.of("g", 7));
+    assertEquals(Optional.empty(), lost.recorded("g", 7));
     assertEquals(Optional.of("its host failed again"), lost.last("g"));
   }
 

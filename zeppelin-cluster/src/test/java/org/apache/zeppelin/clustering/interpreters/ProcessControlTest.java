@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 
@@ -79,7 +80,17 @@ public class ProcessControlTest extends ProcessServers {
         .thenReturn(CompletableFuture.completedFuture(Optional.empty()));
     ProcessUse use = mock(ProcessUse.class);
     ProcessControl control =
-        new ProcessControl(metadata, null, null, mock(PendingConf.class), use, null, null);
+        new ProcessControl(
+            metadata,
+            mock(Servers.class),
+            null,
+            mock(PendingConf.class),
+            use,
+            null,
+            null,
+            null,
+            null,
+            null);
     ServerChangeException stale =
         assertThrows(ServerChangeException.class, () -> control.stop(GROUP, REASON));
     assertTrue(stale.getMessage(), stale.getMessage().contains("just ended"));

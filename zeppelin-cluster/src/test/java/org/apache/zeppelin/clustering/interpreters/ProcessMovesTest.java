@@ -46,7 +46,7 @@ public class ProcessMovesTest {
   private final AtomicLong nanos = new AtomicLong();
   private Set<ProcessRef> usedByRuns = Set.of();
   private RunRegistry runs;
-  private ProcessMoves moves;
+  private ProcessControl moves;
 
   private static ManagedProcess process() {
     LocalProcess local = mock(LocalProcess.class);
@@ -66,7 +66,9 @@ public class ProcessMovesTest {
     managed.add(process);
     Peers peers = mock(Peers.class);
     runs = new RunRegistry(metadata, "me", peers, managed, mock(ProcessUse.class), 0);
-    moves = new ProcessMoves(metadata, servers, peers, managed, manager, runs, null, nanos::get);
+    moves =
+        new ProcessControl(
+            metadata, servers, peers, null, null, managed, manager, runs, null, nanos::get);
   }
 
   private boolean stopsAfter(long seconds) {
