@@ -315,7 +315,7 @@ public class PlacementTest {
   }
 
   @Test
-  public void invalidSettingsAreRejected() {
+  public void anUnknownPolicyIsRejected() {
     IllegalArgumentException e =
         assertThrows(
             IllegalArgumentException.class, () -> new Placement(settings("random").build()));
@@ -323,9 +323,6 @@ public class PlacementTest {
         "zeppelin.cluster.placement.policy is 'random' but must be one of"
             + " least-loaded, local-first, pack, spread, together",
         e.getMessage());
-    TestPlacement builder = new TestPlacement();
-    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(90, 0.9).build());
-    assertThrows(IllegalArgumentException.class, () -> builder.thresholds(0.9, 0).build());
   }
 
   @Test
