@@ -153,10 +153,11 @@ public final class Subscriptions {
   }
 
   private void check(ConnectionManager connections, NotebookSocket socket, String viewed) {
-    if (!users.containsKey(socket) || !lost(socket, viewed)) {
+    if (!users.containsKey(socket)
+        || !lost(socket, viewed)
+        || !NoteConnections.end(connections, viewed, socket)) {
       return;
     }
-    connections.removeConnectionFromAllNote(socket);
     LOGGER.info("Subscription ended note={} user={}", viewed, users.get(socket));
     try {
       socket.send(

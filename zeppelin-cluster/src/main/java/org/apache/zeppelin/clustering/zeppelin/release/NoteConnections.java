@@ -44,6 +44,21 @@ public final class NoteConnections {
     return all;
   }
 
+  /**
+   * Ends the connection's view of the note.
+   *
+   * @return false if it does not show this note, or no longer
+   */
+  public static boolean end(ConnectionManager connections, String noteId, NotebookSocket socket) {
+    synchronized (table(connections)) {
+      boolean shows = of(connections, noteId).contains(socket);
+      if (shows) {
+        connections.removeConnectionFromAllNote(socket);
+      }
+      return shows;
+    }
+  }
+
   @SuppressWarnings("unchecked") // A list in 0.10, a set later.
   private static Map<String, Collection<NotebookSocket>> table(ConnectionManager connections) {
     return (Map<String, Collection<NotebookSocket>>) TABLE.read(connections);
