@@ -163,7 +163,7 @@ final class ParagraphRuns implements ClusterRuns {
           .get()
           .noteRuns()
           .sends(paragraph.running(), paragraph.process().orElse(null))
-          .ifPresent(index -> setCredentials(context.getAuthenticationInfo(), index));
+          .ifPresent(index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
     } catch (InterpreterException | RuntimeException e) {
       if (reached) {
         member.get().interpreters().provider().ran();
@@ -195,9 +195,9 @@ final class ParagraphRuns implements ClusterRuns {
             || member.get().noteRuns().commitsFor(running));
   }
 
-  private void setCredentials(AuthenticationInfo user, long index) {
+  private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {
     CredentialGateway shared = member.get().access().credentials();
-    if (user == null || shared == null) {
+    if (user == null || shared == null || ONLY_DISPLAY.contains(interpreter.getClassName())) {
       return;
     }
     try {

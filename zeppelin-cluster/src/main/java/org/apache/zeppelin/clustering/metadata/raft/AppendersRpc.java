@@ -121,9 +121,22 @@ public final class AppendersRpc implements RpcType {
         return services;
       }
 
+      /**
+       * Entries wait for the answer to the former ones, and then share a message, which costs both
+       * servers much more than an entry. Ratis's own limit sends a heartbeat for each entry
+       * instead.
+       */
+      @Override
+      public boolean hasAppendEntries() {
+        return !hasPendingDataRequests() && super.hasAppendEntries();
+      }
+
       @Override
       public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
           throws RaftLogIOException {
+        if (!heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0) {
+          return null;
+        }
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         return request == null ? null : IdentityGuard.mark(request, identity.get());
       }

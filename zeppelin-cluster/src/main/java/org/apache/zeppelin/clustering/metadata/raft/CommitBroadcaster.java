@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -37,15 +36,12 @@ final class CommitBroadcaster {
    */
   private static final int MAX_TRIES = 590;
 
-  private static final long SAVES_MILLIS = 100;
-
   private final ScheduledExecutorService clock;
   private final BooleanSupplier leads;
   private final Supplier<? extends Collection<String>> others;
   private final Predicate<String> tell;
   private final long pauseMillis;
   private final AtomicReference<State> state = new AtomicReference<>(State.QUIET);
-  private final AtomicBoolean savesWait = new AtomicBoolean();
 
   /** The servers that the next broadcast is for. */
   private final Set<String> due = ConcurrentHashMap.newKeySet();
@@ -92,22 +88,12 @@ final class CommitBroadcaster {
   }
 
   /**
-   * Like {@link #committed}, for a {@link SaveEntry}. Only the owners of its notes are told at
-   * once, because an owner of an earlier release reads its note without waiting for its last save.
-   * The others share a later broadcast, or request the index: see {@link CommitIndexRequest}.
+   * Like {@link #committed}, for a {@link SaveEntry}. The other servers get the index with the next
+   * entry or heartbeat, or request it: see {@link CommitIndexRequest}.
    */
   void saved(Set<String> owners) {
-    if (!leads.getAsBoolean()) {
-      return;
-    }
-    broadcast(others.get().stream().filter(owners::contains).collect(Collectors.toList()));
-    if (!savesWait.getAndSet(true)) {
-      later(
-          () -> {
-            savesWait.set(false);
-            committed();
-          },
-          SAVES_MILLIS);
+    if (leads.getAsBoolean()) {
+      broadcast(others.get().stream().filter(owners::contains).collect(Collectors.toList()));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -14,7 +15,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
- * Recognises a log entry that only the owners of some notes need at once: it saves these notes, and
+ * Recognises a log entry that can wait for the next message of the leader: it saves some notes, and
  * can move their runs to the next paragraph.
  */
 final class SaveEntry implements MetadataListener {
@@ -28,7 +29,9 @@ final class SaveEntry implements MetadataListener {
   private SaveEntry() {}
 
   /**
-   * Returns the owners; empty for any other entry.
+   * Returns the servers that need the entry at once; empty for any other entry. These are owners of
+   * runs, which read credentials at its index, and owners of an earlier release, which read their
+   * notes without waiting for the last save.
    *
    * @param state after the entry
    */
@@ -38,8 +41,9 @@ final class SaveEntry implements MetadataListener {
     if (entry.more || entry.saved.isEmpty() || !entry.saved.containsAll(entry.moved)) {
       return Optional.empty();
     }
+    Set<String> awaited = state.format().number() < Format.TREE ? entry.saved : entry.moved;
     return Optional.of(
-        entry.saved.stream()
+        awaited.stream()
             .flatMap(noteId -> state.get(Keys.note(noteId)).stream())
             .map(claim -> claim.getValue().getNote().getOwner())
             .collect(Collectors.toSet()));

@@ -42,7 +42,7 @@ final class Writes {
    * A commit on busy servers. After this time a write does not wait for other messages, which may
    * be lost.
    */
-  private static final long WAIT_MILLIS = 25;
+  private static final long WAIT_MILLIS = 100;
 
   private final MetadataSettings settings;
   private final LeaderRouter router;

@@ -163,16 +163,12 @@ public class CommitBroadcasterTest {
   }
 
   @Test
-  public void theOwnerLearnsOfItsSaveAtOnceAndTheOthersLater() {
+  public void onlyTheNamedServersAreToldOfASave() {
     news.saved(Set.of("c"));
     news.saved(Set.of("the leader"));
-    Runnable later = timers.remove(1);
     timer();
     timer();
     assertEquals(List.of("c"), told);
-
-    later.run();
-    timer();
-    assertEquals(List.of("c", "b", "c"), told);
+    assertEquals(List.of(), timers);
   }
 }
