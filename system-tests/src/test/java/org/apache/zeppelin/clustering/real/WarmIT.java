@@ -6,11 +6,13 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.AfterClass;
@@ -335,5 +338,63 @@ public class WarmIT {
     ann.changeSetting(
         1, "timed", it -> RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?"));
     awaitLogged(WARM + "timed-shared_process", 1);
+  }
+
+  @Test
+  public void aRestrictedSettingIsWarmedAtSetTimesAndBelongsToTheFirstWhoRuns() throws Exception {
+    setting("club", "shared", "shared");
+    Consumer<JsonObject> restrict =
+        it -> {
+          JsonArray owners = new JsonArray();
+          List.of("ann", "cat").forEach(owners::add);
+          it.getAsJsonObject("option").add("owners", owners);
+          it.getAsJsonObject("option").addProperty("setPermission", true);
+          RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?");
+        };
+    RealCluster cat = cluster.as(SERVERS, "cat", "winter");
+    run(cat, cat.note(2, "of cat"), "%club echo a").success();
+    ann.changeSetting(1, "club", restrict);
+    awaitLogged(WARM + "club-shared_process", 1);
+    assertEquals("cat", ann.statusOfProcess("club").get("user").getAsString());
+
+    assertEquals(pid("club"), run(ann, ann.note(2, "of ann"), "%club pid").success());
+    JsonObject used =
+        cluster.await(
+            "the first user",
+            () -> ann.statusOfProcess("club"),
+            process -> process.get("user").getAsString().equals("ann"));
+
+    // A manager can only hand over the entry that it knows.
+    int other = 3 - ann.numberOf(1, used.get("server").getAsString());
+    ann.post(
+        1,
+        "/cluster/processes/club-shared_process/move",
+        Map.of("server", ann.server(1, other).get("id").getAsString()));
+    assertEquals("ann", ann.statusOfProcess("club").get("user").getAsString());
+  }
+
+  @Test
+  public void anotherReaderPostponesTheEndOfAnUnusedProcess() throws Exception {
+    setting("awaited", "shared", "shared");
+    String noteId = ann.note(1, "awaited", "%awaited echo a");
+    try (Browser browser = Browser.open(ann, 1, noteId)) {
+      awaitLogged(WARM + "awaited-shared_process", 1);
+      Instant first = cluster.await("the limit", () -> end("awaited"), Objects::nonNull);
+      browser.open(noteId);
+      // The reports of one end differ by milliseconds.
+      cluster.await(
+          "a later end",
+          () -> end("awaited"),
+          end -> end != null && end.isAfter(first.plusSeconds(2)));
+    }
+    assertEquals(0, logged(USED + "awaited-shared_process"));
+  }
+
+  private static Instant end(String setting) throws IOException, InterruptedException {
+    JsonObject process = ann.statusOfProcess(setting);
+    // Until a process is idle, its end moves with the time.
+    return process.has("stopTime") && process.get("idleSeconds").getAsInt() > 1
+        ? Instant.parse(process.get("stopTime").getAsString())
+        : null;
   }
 }

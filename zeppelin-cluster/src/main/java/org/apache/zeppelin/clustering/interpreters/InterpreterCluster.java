@@ -277,7 +277,7 @@ public final class InterpreterCluster implements AutoCloseable {
       if (process.epoch() < request.settingVersion()) {
         warm().endIfUnused(process.ref(), "its setting was changed");
       }
-      if (warm().use(process.ref(), first)) {
+      if (warm().use(process.ref(), request.userName(), request.noteId(), first)) {
         warmUps().await(process.interpreterGroupId(), cancelled);
         if (warm().isUsable(process.ref())) {
           return process;

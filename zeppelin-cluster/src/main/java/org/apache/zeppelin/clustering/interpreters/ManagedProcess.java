@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
@@ -108,6 +109,12 @@ final class ManagedProcess {
   void refresh(Entry now) {
     synchronized (entryLock) {
       entry = now;
+    }
+  }
+
+  void refresh(Entry now, Predicate<Entry> isEarlier) {
+    synchronized (entryLock) {
+      entry = isEarlier.test(entry) ? now : entry;
     }
   }
 

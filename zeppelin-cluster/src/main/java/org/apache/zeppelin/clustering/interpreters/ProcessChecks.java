@@ -166,6 +166,7 @@ final class ProcessChecks implements MetadataListener, AutoCloseable {
       manager.superseded(group, after);
     } else if (before.isPresent() && after.isPresent()) {
       moved(group, before.get(), after.get());
+      manager.changed(after.get());
       stopping(group, before.get(), after.get());
     }
     after

@@ -15,8 +15,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 
 /**
  * Creates the metadata commands for each step in the life of an interpreter process. A change
- * applies only to the version of the entry that was read. All changes except {@link #remove} also
- * require that the session of the deciding server is open.
+ * applies only to the version of the entry that was read. All changes except {@link #firstUse} and
+ * {@link #remove} also require that the session of the deciding server is open.
  */
 public final class ProcessCommands {
 
@@ -92,6 +92,12 @@ public final class ProcessCommands {
   /** Stores the address of the web page that the process serves. */
   public static List<Command> webUrl(Entry running, String url, String session) {
     return change(running, session, entry -> entry.setWebUrl(url));
+  }
+
+  /** Replaces the user and the note for which a warm process was started. Any server may. */
+  static Command firstUse(Entry warm, String user, String noteId) {
+    return replace(
+        warm, warm.getValue().getProcess().deepCopy().setUserName(user).setNoteId(noteId));
   }
 
   /** Deletes the entry if it still has this version. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -272,6 +273,24 @@ final class ProcessManager {
     if (process.beginStop()) {
       endForgotten(process, "it is warm and unused", List.of());
     }
+  }
+
+  /**
+   * Takes over the {@linkplain ProcessCommands#firstUse first use} at any server. Does not block.
+   */
+  void changed(Entry now) {
+    Predicate<Entry> earlier =
+        mine ->
+            mine.getEpoch() == now.getEpoch()
+                && mine.getVersion() < now.getVersion()
+                && mine.getValue()
+                    .getProcess()
+                    .getManagerSession()
+                    .equals(now.getValue().getProcess().getManagerSession());
+    managed
+        .get(now.getValue().getProcess().getInterpreterGroupId())
+        .filter(process -> earlier.test(process.entry()))
+        .ifPresent(process -> executor.execute(() -> process.refresh(now, earlier)));
   }
 
   /** Stops a managed process whose entry another server has deleted or replaced. */

@@ -104,7 +104,7 @@ public final class RunRegistry {
       managed.require(run.getProcess()).runBegins();
       // An idle process may have been stopped before the run was counted.
       ManagedProcess process = managed.require(run.getProcess());
-      requireUsable(run.getProcess());
+      requireUsable(run);
       if (process.process().existing()) {
         sendToOthers(run);
       }
@@ -113,9 +113,11 @@ public final class RunRegistry {
     ofProcesses.started(run);
   }
 
-  private void requireUsable(ProcessRef process) throws TException {
+  private void requireUsable(RunParam run) throws TException {
+    ProcessRef process = run.getProcess();
+    String user = run.isSetUserName() ? run.getUserName() : "";
     try {
-      if (!warm.use(process, first -> {})) {
+      if (!warm.use(process, user, run.getNoteId(), first -> {})) {
         throw new StaleException(process.getInterpreterGroupId() + " is being stopped", 0);
       }
     } catch (MetadataException e) {

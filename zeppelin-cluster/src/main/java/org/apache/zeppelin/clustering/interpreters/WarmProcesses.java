@@ -52,7 +52,12 @@ public final class WarmProcesses {
     return mark(view, process).isPresent();
   }
 
-  /** The time from the start of a warm process until it is expected to be used; otherwise 0. */
+  /** Changes when a warm process is {@linkplain #expect expected} again; 0 for any other. */
+  public static long version(MetadataView view, Entry process) {
+    return mark(view, process).map(Entry::getVersion).orElse(0L);
+  }
+
+  /** The time from the last wish for a warm process until its expected use; otherwise 0. */
   public static long keepMillis(MetadataView view, Entry process) {
     return mark(view, process)
         .map(m -> Long.parseLong(m.getValue().getLock().getOwner()))
@@ -99,6 +104,19 @@ public final class WarmProcesses {
                     value(mark.getValue().getLock().getOwner(), after.getManagerSession())));
   }
 
+  /** Starts the idle time of a process again, if it is warm and unused. Blocks for a commit. */
+  public void expect(Entry process, long keepMillis) {
+    MetadataView view = metadata.local();
+    String keep = Long.toString(Math.max(keepMillis, keepMillis(view, process)));
+    mark(view, process)
+        .ifPresent(
+            mark ->
+                commit(
+                    List.of(
+                        EntryCommands.set(
+                            mark.getKey(), mark.getVersion(), value(keep, sessionOf(mark))))));
+  }
+
   private static EntryValue value(String keepMillis, String session) {
     return EntryValue.lock(new LockEntry(keepMillis, session));
   }
@@ -108,14 +126,22 @@ public final class WarmProcesses {
    * first use of a warm process; otherwise it only reads the local view. That view must have had
    * the entry of the process.
    *
+   * @param user becomes the user of an unused process, as if the run in this note had started it
    * @param first receives the process if it was unused
    * @return false if the process was replaced or is being stopped, and must not be used
    */
-  boolean use(ProcessRef process, Consumer<ProcessRef> first) {
+  boolean use(ProcessRef process, String user, String noteId, Consumer<ProcessRef> first) {
     String group = process.getInterpreterGroupId();
     Optional<Entry> mark = metadata.local().get(PREFIX + group);
     while (mark.filter(m -> m.getEpoch() == process.getEpoch()).isPresent()) {
-      if (commit(List.of(EntryCommands.remove(PREFIX + group, mark.get().getVersion())))) {
+      List<Command> commands = new ArrayList<>();
+      commands.add(EntryCommands.remove(PREFIX + group, mark.get().getVersion()));
+      metadata
+          .local()
+          .get(ProcessCommands.key(group))
+          .filter(entry -> entry.getEpoch() == process.getEpoch() && !user.isEmpty())
+          .ifPresent(entry -> commands.add(ProcessCommands.firstUse(entry, user, noteId)));
+      if (commit(commands)) {
         LOGGER.info("Warm process used group={} epoch={}", group, process.getEpoch());
         used.increment();
         first.accept(process);

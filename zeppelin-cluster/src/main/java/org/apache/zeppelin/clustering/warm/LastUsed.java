@@ -61,15 +61,21 @@ public final class LastUsed {
     return entry.stream().flatMap(e -> e.getValue().getLock().getOwner().lines());
   }
 
-  /** The commands that add this to the user's list, in place of the oldest; none if it is there. */
+  /**
+   * The commands that put this first in the user's list, which drops its oldest. None if it is in
+   * the newer half, so that a note with two interpreters does not commit for each paragraph.
+   */
   public List<Command> addTo(MetadataView view, String user) {
     Optional<Entry> entry = view.get(PREFIX + user);
     String line = String.join("\t", settingId, className, noteId);
-    if (lines(entry).anyMatch(line::equals)) {
+    if (lines(entry).limit(KEPT / 2).anyMatch(line::equals)) {
       return List.of();
     }
     String text =
-        Stream.concat(Stream.of(line), lines(entry)).limit(KEPT).collect(Collectors.joining("\n"));
+        Stream.concat(Stream.of(line), lines(entry))
+            .distinct()
+            .limit(KEPT)
+            .collect(Collectors.joining("\n"));
     EntryValue value = EntryValue.lock(new LockEntry(text, ""));
     return List.of(EntryCommands.set(PREFIX + user, EntryCommands.version(entry), value));
   }

@@ -76,7 +76,8 @@ public final class WarmRules {
    * @param ownSession true if no other user can be the first one in the session
    */
   public boolean allows(String launcher, Map<String, String> environment, boolean ownSession) {
-    if (properties.values().stream().anyMatch(OF_PARAGRAPH.asPredicate())) {
+    if (properties.values().stream()
+        .anyMatch(OF_PARAGRAPH.asPredicate().or(v -> !ownSession && v.contains("#{user}")))) {
       return false;
     }
     if (properties.containsKey(WARM)) {
@@ -85,9 +86,14 @@ public final class WarmRules {
     return LOCAL_GROUPS.contains(group)
         && LOCAL_LAUNCHERS.contains(launcher)
         && (!group.equals("spark") || isLocalSpark(environment))
-        && (ownSession || properties.values().stream().noneMatch(v -> v.contains("#{user}")))
+
         // Precode can do anything, and it matters when it runs.
-        && properties.keySet().stream().noneMatch(name -> name.endsWith(".precode"));
+        && !hasPrecode(properties);
+  }
+
+  /** True if any interpreter of a setting with these properties has precode. */
+  public static boolean hasPrecode(Map<String, String> properties) {
+    return properties.keySet().stream().anyMatch(name -> name.endsWith(".precode"));
   }
 
   private boolean isLocalSpark(Map<String, String> environment) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.warm;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -34,6 +36,19 @@ public final class Wish {
     this.classes = List.copyOf(classes);
     this.steps = List.copyOf(steps);
     this.keepMillis = keepMillis;
+  }
+
+  /** This wish, with the interpreters and the time that an earlier one for its process adds. */
+  Wish after(Wish earlier) {
+    List<WarmUpStep> all = new ArrayList<>(steps);
+    if (earlier.request.settingVersion() == request.settingVersion()) {
+      earlier.steps.stream()
+          .filter(step -> steps.stream().noneMatch(own -> own.className().equals(step.className())))
+          .forEach(all::add);
+      all.sort(Comparator.comparing(step -> !step.opens()));
+    }
+    return new Wish(
+        request, sessionId, roles, classes, all, Math.max(keepMillis, earlier.keepMillis));
   }
 
   public GroupRequest request() {

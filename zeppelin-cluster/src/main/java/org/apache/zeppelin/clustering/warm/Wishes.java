@@ -54,9 +54,13 @@ public final class Wishes {
     }
   }
 
-  /** Adds the wish. One for the same group is replaced, and keeps its place. */
+  /** Adds the wish. It joins one for the same group, which keeps its place. */
   public synchronized void add(Wish wish, long now, long until) {
-    if (byGroup.size() < MOST || byGroup.containsKey(wish.group())) {
+    Waiting before = byGroup.get(wish.group());
+    if (before != null) {
+      long later = until - before.until > 0 ? until : before.until;
+      byGroup.put(wish.group(), new Waiting(wish.after(before.wish), now, later));
+    } else if (byGroup.size() < MOST) {
       byGroup.put(wish.group(), new Waiting(wish, now, until));
     }
   }

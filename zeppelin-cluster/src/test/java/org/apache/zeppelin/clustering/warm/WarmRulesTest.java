@@ -4,10 +4,19 @@ package org.apache.zeppelin.clustering.warm;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Test;
 
 /** Tests which settings are warmed, and in which order their interpreters are opened. */
@@ -53,6 +62,8 @@ public class WarmRulesTest {
     assertFalse(spark("spark.app.name", "#{user}", false));
     WarmRules ofNote = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{noteId}"));
     assertFalse(ofNote.allows(LAUNCHER, Map.of(), true));
+    WarmRules ofUser = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{user}"));
+    assertFalse(ofUser.allows(LAUNCHER, Map.of(), false));
   }
 
   private static List<String> opened(Map<String, String> properties) {
@@ -70,5 +81,50 @@ public class WarmRulesTest {
     assertEquals(List.of(SCALA, PYTHON, SQL), opened(Map.of()));
     assertEquals(
         List.of(SCALA, PYTHON), opened(Map.of("zeppelin.SparkSqlInterpreter.precode", "a")));
+  }
+
+  private static Wish wish(List<String> wanted, long keepMillis) {
+    GroupRequest request = new GroupRequest("g", "s", "s", "ann", "note", Map.of(), Set.of());
+    List<String> all = List.of(SCALA, SQL, PYTHON);
+    return new Wish(
+        request,
+        "session",
+        Set.of(),
+        all,
+        new WarmRules("spark", Map.of()).steps(all, wanted),
+        keepMillis);
+  }
+
+  @Test
+  public void aLaterWishForAProcessKeepsWhatAnEarlierOneAskedFor() {
+    Wishes wishes = new Wishes();
+    wishes.add(wish(List.of(PYTHON), 9), 0, 100);
+    wishes.add(wish(List.of(), 0), 1, 10);
+
+    Wish both = wishes.due(50).get(0);
+    assertEquals(9, both.keepMillis());
+    assertEquals(
+        List.of(SCALA, SQL, PYTHON),
+        both.steps().stream()
+            .takeWhile(WarmUpStep::opens)
+            .map(WarmUpStep::className)
+            .collect(Collectors.toList()));
+  }
+
+  @Test
+  public void anInterpreterThatIsUsedAgainStaysAmongTheLastOnes() {
+    MetadataView view = mock(MetadataView.class);
+    int commits = 0;
+    for (String name : "a b a b c d a e f".split(" ")) {
+      for (Command command : new LastUsed(name, "class", "").addTo(view, "ann")) {
+        commits++;
+        when(view.get(any()))
+            .thenReturn(Optional.of(new Entry().setValue(command.getCompareAndSet().getValue())));
+      }
+    }
+    assertEquals(
+        "fead",
+        LastUsed.of(view, "ann").stream().map(LastUsed::settingId).collect(Collectors.joining()));
+    assertEquals(7, commits);
   }
 }

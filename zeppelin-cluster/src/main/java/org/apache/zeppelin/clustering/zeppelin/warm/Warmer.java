@@ -137,6 +137,7 @@ final class Warmer {
             .filter(entry -> entry.getValue().getProcess().getState() != ProcessState.STOPPING)
             .isPresent()) {
       wishes.remove(wish);
+      process.ifPresent(entry -> cluster.warm().expect(entry, wish.keepMillis()));
     }
     return outdated || process.isPresent();
   }

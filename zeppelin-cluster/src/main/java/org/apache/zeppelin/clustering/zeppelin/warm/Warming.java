@@ -275,7 +275,9 @@ public final class Warming implements MetadataListener, AutoCloseable {
       AuthenticationInfo nobody = user(AuthenticationInfo.ANONYMOUS.getUser());
       wish(new Forecast.Use(id, List.of(), nobody, "", ""), SET_TIME_MILLIS, SET_TIME_MILLIS);
     }
-    if (Forecast.isPerUser(setting) || Forecast.isPerNote(setting)) {
+    if (Forecast.isPerUser(setting)
+        || Forecast.isPerNote(setting)
+        || setting.getOption().permissionIsSet()) {
       for (String name : LastUsed.users(metadata.local())) {
         lastUsed(name, id::equals, SET_TIME_MILLIS, SET_TIME_MILLIS);
       }
