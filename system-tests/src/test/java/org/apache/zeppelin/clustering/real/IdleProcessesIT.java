@@ -197,4 +197,30 @@ public class IdleProcessesIT {
     assertTrue(reason, reason.contains(AFRESH) && reason.contains("another start needed"));
     cluster.put(1, "/interpreter/setting/restart/yielding", null);
   }
+
+  @Test
+  public void theBudgetCountsWhatAConfParagraphAsksFor() throws Exception {
+    cluster.await(
+        "the end of the other cases' processes", () -> cluster.processes(1), List::isEmpty);
+    setting("large", Map.of(MEMORY, "1"));
+    setting("small", Map.of(MEMORY, "300"));
+    String note =
+        cluster.note(
+            1,
+            "large",
+            "%large.conf\nspark.driver.memory 1800m",
+            "%large echo hi",
+            "%small.conf\n" + MEMORY + " 0",
+            "%small echo hi");
+    List<String> ids = cluster.paragraphIds(1, note);
+    try {
+      for (String id : ids.subList(0, 3)) {
+        cluster.run(1, note, id).success();
+      }
+      RealCluster.Outcome refused = cluster.run(1, note, ids.get(3));
+      assertTrue(refused.text, refused.text.contains("zeppelin.cluster.placement.user.memory.mb"));
+    } finally {
+      cluster.put(1, "/interpreter/setting/restart/large", null);
+    }
+  }
 }

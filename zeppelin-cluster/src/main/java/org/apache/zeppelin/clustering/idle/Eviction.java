@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
@@ -23,12 +23,15 @@ final class Eviction {
     private final ProcessEntry process;
     final boolean warm;
     private final ProcessDetails details;
+    private final long expectedBytes;
 
     /**
      * @param warm true if it is warm and unused
      * @param details as its manager last reported them
+     * @param expectedBytes what it counts at least
      */
-    Holder(Entry entry, boolean warm, ProcessDetails details) {
+    Holder(Entry entry, boolean warm, ProcessDetails details, long expectedBytes) {
+      this.expectedBytes = expectedBytes;
       this.entry = entry;
       this.process = entry.getValue().getProcess();
       this.warm = warm;
@@ -43,11 +46,14 @@ final class Eviction {
   private final long epoch;
   private final String user;
   private final List<Holder> others;
+  private final long allowedBytes;
 
   /**
    * @param all including the claim of the start, if it has one
+   * @param allowedBytes what the user's other processes may count beside the start
    */
-  Eviction(String interpreterGroupId, String user, List<Holder> all) {
+  Eviction(String interpreterGroupId, String user, List<Holder> all, long allowedBytes) {
+    this.allowedBytes = allowedBytes;
     Map<Boolean, List<Holder>> parts =
         all.stream()
             .collect(
@@ -62,16 +68,17 @@ final class Eviction {
   /**
    * The memory of the user's other processes. Of the starts under way, only the earlier ones count,
    * so that two starts at the same time do not refuse each other.
-   *
-   * @param expected bytes that a process of a setting counts at least
    */
-  long bytesOfUser(ToLongFunction<String> expected) {
+  long bytesOfUser() {
+    return bytesOfUser(any -> true);
+  }
+
+  private long bytesOfUser(Predicate<Holder> counts) {
     return others.stream()
         .filter(h -> h.process.getUserName().equals(user) && !h.process.isExisting())
         .filter(h -> !h.is(ProcessState.STARTING) || h.entry.getEpoch() < epoch)
-        .mapToLong(
-            h ->
-                Math.max(h.details.getMemoryUsed(), expected.applyAsLong(h.process.getSettingId())))
+        .filter(counts)
+        .mapToLong(h -> Math.max(h.details.getMemoryUsed(), h.expectedBytes))
         .sum();
   }
 
@@ -99,6 +106,9 @@ final class Eviction {
     return inTheWay(shortages)
         .filter(h -> stopping == 0 && h.is(ProcessState.RUNNING) && h.details.isEvictable())
         .filter(h -> shortages.get(h.process.getManager()).isOfMemory())
+        // Nobody loses variables for a start that the budget refuses anyway.
+        .filter(
+            h -> bytesOfUser(other -> !other.details.isEvictable() && !other.warm) <= allowedBytes)
         .max(Comparator.comparingLong(h -> h.details.getIdleMillis()));
   }
 

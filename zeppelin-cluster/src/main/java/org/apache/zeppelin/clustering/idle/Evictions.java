@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.Room;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -17,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -66,9 +68,9 @@ public final class Evictions implements Room {
     if (budgetBytes == 0) {
       return Optional.empty();
     }
-    long held = eviction(request).bytesOfUser(id -> ExpectedMemory.bytes(local.properties(id)));
-    long needed = ExpectedMemory.bytes(request.properties());
-    if (held == 0 || held + needed <= budgetBytes) {
+    long held = eviction(request).bytesOfUser();
+    long needed = needed(request);
+    if (held <= allowed(request)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -83,6 +85,29 @@ public final class Evictions implements Room {
             + " ("
             + IdleSettings.BUDGET
             + "). Stop one of your interpreters first.");
+  }
+
+  private long needed(GroupRequest request) {
+    return Math.max(
+        ExpectedMemory.bytes(request.properties()),
+        expected(request.settingId(), pending(request.interpreterGroupId())));
+  }
+
+  /** What the user's other processes may count. */
+  private long allowed(GroupRequest request) {
+    return budgetBytes == 0 ? Long.MAX_VALUE : Math.max(0, budgetBytes - needed(request));
+  }
+
+  private long expected(String settingId, PropertyDiff conf) {
+    return ExpectedMemory.bytes(local.properties(settingId), conf.getChanged());
+  }
+
+  /** What a {@code %conf} paragraph has set for a process that does not run yet. */
+  private PropertyDiff pending(String group) {
+    return metadata
+        .local()
+        .read(Keys.conf(group), entry -> entry.getValue().getConf().getProperties())
+        .orElseGet(PropertyDiffs::none);
   }
 
   @Override
@@ -131,8 +156,13 @@ public final class Evictions implements Room {
           reported
               .getOrDefault(process.getManager(), Map.of())
               .getOrDefault(process.getInterpreterGroupId(), new ProcessDetails());
-      all.add(new Eviction.Holder(entry, WarmProcesses.isUnused(view, entry), details));
+      PropertyDiff conf =
+          process.isSetProperties()
+              ? process.getProperties()
+              : pending(process.getInterpreterGroupId());
+      long bytes = expected(process.getSettingId(), conf);
+      all.add(new Eviction.Holder(entry, WarmProcesses.isUnused(view, entry), details, bytes));
     }
-    return new Eviction(request.interpreterGroupId(), request.userName(), all);
+    return new Eviction(request.interpreterGroupId(), request.userName(), all, allowed(request));
   }
 }

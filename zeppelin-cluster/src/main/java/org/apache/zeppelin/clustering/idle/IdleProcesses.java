@@ -43,6 +43,7 @@ import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.warm.WarmRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,6 +95,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     private final IdleClock clock;
     private Entry entry;
     private boolean warm;
+    private long markVersion;
     private IdleLimit limit = IdleLimit.NONE;
     private String fault = "";
 
@@ -210,6 +212,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       uses.put(ref, own.uses(ref));
     }
     watched.keySet().retainAll(uses.keySet());
+    watched.values().stream()
+        .filter(it -> !it.warm && local.hasVariables(it.process()))
+        .forEach(it -> records.rememberUsers(it.entry, usageHere(it.ref, false)));
     // An idle process needs no request to the leader: each further run changes its uses.
     boolean allIdle = watched.values().stream().allMatch(it -> it.clock.isIdle());
     Predicate<String> running = allIdle ? any -> false : running();
@@ -249,11 +254,13 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
         watched.computeIfAbsent(ref, any -> new Watched(ref, new IdleClock(reportMillis, now())));
     MetadataView view = metadata.local();
     boolean warm = WarmProcesses.isUnused(view, entry);
-    if (warm != it.warm) {
+    long markVersion = WarmProcesses.version(view, entry);
+    if (warm != it.warm || markVersion != it.markVersion) {
       it.clock.used(now());
     }
     it.entry = entry;
     it.warm = warm;
+    it.markVersion = markVersion;
     Map<String, String> properties = local.properties(it.process().getSettingId());
     try {
       IdleLimit limit =
@@ -295,7 +302,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   /** Work in the background counts as a use. */
   private boolean isQuiet(Watched it) {
     it.clock.asked(now());
-    boolean works = !it.warm && local.worksInBackground(it.process());
+    // The jobs of a warm-up must not delay a real start. Only precode can have begun others.
+    boolean may = !it.warm || WarmRules.hasPrecode(local.properties(it.process().getSettingId()));
+    boolean works = may && local.worksInBackground(it.process(), !it.warm);
     if (works) {
       it.clock.used(now());
     }
@@ -424,6 +433,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       servers.details().changed();
     }
     servers.session().ifPresent(session -> records.withdrawExcept(warned, session));
+    if (metadata.status().leading()) {
+      records.forgetUsersOfEnded();
+    }
   }
 
   /** Completes the details that the processes have already. */
@@ -496,8 +508,16 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     if (hold && inUse) {
       gate.release(group);
     }
+    return usageHere(process, inUse);
+  }
+
+  private ProcessUsage usageHere(ProcessRef process, boolean inUse) {
+    String group = process.getInterpreterGroupId();
     ProcessRuns runs = cluster.runs().ofProcesses();
-    return new ProcessUsage(inUse, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
+    ProcessUsage usage =
+        new ProcessUsage(inUse, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
+    records.addUsers(process, usage);
+    return usage;
   }
 
   @Override

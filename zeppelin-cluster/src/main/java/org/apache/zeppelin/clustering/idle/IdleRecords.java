@@ -13,11 +13,13 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -35,13 +37,15 @@ import org.slf4j.LoggerFactory;
  * What users are told before and after the stop of an idle process. Thread-safe.
  *
  * <p>The entries lock nothing: their first text is JSON, as for runs. A notice ends with the
- * session of the manager. The record of a stop stays until all its notes have been told.
+ * session of the manager. The record of a stop stays until all its notes have been told. The users
+ * of a process are recorded, because it can outlive all servers.
  */
 public final class IdleRecords {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IdleRecords.class);
   private static final String NOTICE = Keys.LOCK_PREFIX + "idle-notice/";
   private static final String STOPPED = Keys.LOCK_PREFIX + "idle-stop/";
+  private static final String USERS = Keys.LOCK_PREFIX + "idle-users/";
   private static final int MOST_STOPS = 1_000;
   private static final int MOST_NAMES = 500;
   private static final Gson GSON = new Gson();
@@ -68,6 +72,7 @@ public final class IdleRecords {
     private static Set<String> limited(Set<String> names) {
       return names.stream()
           .filter(name -> !name.isEmpty())
+          .sorted()
           .limit(MOST_NAMES)
           .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -113,6 +118,52 @@ public final class IdleRecords {
             }
           }
         });
+  }
+
+  /** Adds the notes and users that are recorded for the process. Does not block. */
+  void addUsers(ProcessRef process, ProcessUsage usage) {
+    usersOf(process)
+        .ifPresent(
+            known -> {
+              usage.getNoteIds().addAll(known.noteIds);
+              usage.getUserNames().addAll(known.users);
+            });
+  }
+
+  private Optional<Message> usersOf(ProcessRef process) {
+    return metadata
+        .local()
+        .get(USERS + process.getInterpreterGroupId())
+        .map(IdleRecords::read)
+        .filter(known -> known.epoch == process.getEpoch());
+  }
+
+  /** Records the notes and users of the process, if they have changed. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
+  void rememberUsers(Entry process, ProcessUsage usage) {
+    ProcessRef ref = RunningProcess.of(process).ref();
+    Message all = new Message(process, "", usage);
+    if (!all.noteIds.isEmpty()
+        && usersOf(ref)
+            .filter(known -> known.noteIds.equals(all.noteIds) && known.users.equals(all.users))
+            .isEmpty()) {
+      metadata.commit(
+          List.of(
+              Command.put(new PutCommand(USERS + ref.getInterpreterGroupId(), value(all, "")))));
+    }
+  }
+
+  /** Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
+  void forgetUsersOfEnded() {
+    MetadataView view = metadata.local();
+    view.versions(USERS)
+        .forEach(
+            (group, version) -> {
+              if (view.version(Keys.process(group)) == 0) {
+                metadata.commit(List.of(EntryCommands.remove(USERS + group, version)));
+              }
+            });
   }
 
   /** Blocks. Returns false if the notice was not committed. */

@@ -20,6 +20,10 @@ public interface LocalIdle {
   /** False if users lose nothing with the process. */
   boolean hasVariables(ProcessEntry process);
 
-  /** True if the process works without a paragraph, or if that is unknown. Blocks up to 3 s. */
-  boolean worksInBackground(ProcessEntry process);
+  /**
+   * True if the process has work of Spark without a paragraph. Blocks up to 3 s.
+   *
+   * @param cautious true if a process of Spark that does not tell counts as working
+   */
+  boolean worksInBackground(ProcessEntry process, boolean cautious);
 }

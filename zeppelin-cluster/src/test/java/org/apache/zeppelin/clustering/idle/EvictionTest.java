@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.interpreters.placement.ExpectedMemory;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -23,12 +24,14 @@ public class EvictionTest {
 
   private final List<Eviction.Holder> all = new ArrayList<>();
 
+  private long allowedBytes = Long.MAX_VALUE;
+
   private ProcessDetails add(
       String group, String user, String server, ProcessState state, boolean warm) {
     ProcessEntry process = new ProcessEntry(group, "s", "s", user, "", state, server, "session");
     ProcessDetails details = new ProcessDetails();
     Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
-    all.add(new Eviction.Holder(entry, warm, details));
+    all.add(new Eviction.Holder(entry, warm, details, 100));
     return details;
   }
 
@@ -39,7 +42,7 @@ public class EvictionTest {
   }
 
   private Eviction eviction() {
-    return new Eviction("own", "ann", all);
+    return new Eviction("own", "ann", all, allowedBytes);
   }
 
   private String victim(Map<String, Shortage> shortages) {
@@ -100,6 +103,28 @@ public class EvictionTest {
     add("earlier", "ann", "b", ProcessState.STARTING, false);
     add("own", "ann", "a", ProcessState.STARTING, false);
     add("later", "ann", "a", ProcessState.STARTING, false);
-    assertEquals(5_200, eviction().bytesOfUser(setting -> 100));
+    assertEquals(5_200, eviction().bytesOfUser());
+  }
+
+  @Test
+  public void noVariablesAreLostForAStartThatTheBudgetRefusesAnyway() {
+    add("in use", "ann", "a", ProcessState.RUNNING, false);
+    add("idle", "ann", "a", ProcessState.RUNNING, false).setEvictable(true);
+    Map<String, Shortage> budget = Map.of("a", Shortage.USER_MEMORY);
+
+    allowedBytes = 99;
+    assertFalse(eviction().helps(budget));
+    allowedBytes = 100;
+    assertEquals("idle", victim(budget));
+  }
+
+  @Test
+  public void aConfParagraphCanOnlyRaiseWhatAProcessCounts() {
+    String given = "zeppelin.cluster.process.memory.mb";
+    String driver = "spark.driver.memory";
+    assertEquals(
+        8L << 30, ExpectedMemory.bytes(Map.of(given, "1"), Map.of(driver, "8g", given, "0")));
+    assertEquals(1L << 30, ExpectedMemory.bytes(Map.of(driver, "1g"), Map.of(driver, "1m")));
+    assertEquals(1L << 20, ExpectedMemory.bytes(Map.of(given, "1"), Map.of(given, "0")));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -14,19 +15,23 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
+import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -54,6 +59,7 @@ public class IdleProcessesTest {
   private final Peers peers = mock(Peers.class);
   private final InterpreterCluster cluster = mock(InterpreterCluster.class, RETURNS_DEEP_STUBS);
   private final OwnProcesses own = mock(OwnProcesses.class);
+  private final Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
   private final MetadataView view = mock(MetadataView.class);
   private final LocalIdle local = mock(LocalIdle.class);
   private final ClusterService.Iface other = mock(ClusterService.Iface.class);
@@ -64,7 +70,7 @@ public class IdleProcessesTest {
 
   @Before
   public void create() throws TException {
-    Metadata metadata = mock(Metadata.class);
+
     when(metadata.local()).thenReturn(view);
     when(servers.id()).thenReturn("a");
     when(servers.session()).thenReturn(Optional.empty());
@@ -96,6 +102,15 @@ public class IdleProcessesTest {
       failed.accept("b", e);
       return Map.of();
     }
+  }
+
+  private void markAsWarm(long version) {
+    Entry mark =
+        new Entry()
+            .setEpoch(7)
+            .setVersion(version)
+            .setValue(EntryValue.lock(new LockEntry("0", "session")));
+    when(view.get("lock/warm/group")).thenReturn(Optional.of(mark));
   }
 
   private void passTheLimit() {
@@ -159,8 +174,7 @@ public class IdleProcessesTest {
 
   @Test
   public void aServerThatIsDownDoesNotKeepAWarmProcess() throws TException {
-    Entry mark = new Entry().setEpoch(7).setValue(EntryValue.lock(new LockEntry("0", "session")));
-    when(view.get("lock/warm/group")).thenReturn(Optional.of(mark));
+    markAsWarm(7);
     when(peers.others(any())).thenReturn(List.of("b"));
     when(other.askUsage(REF, true)).thenThrow(new TException("refused"));
     passTheLimit();
@@ -169,7 +183,7 @@ public class IdleProcessesTest {
 
   @Test
   public void workInTheBackgroundKeepsIt() throws TException {
-    when(local.worksInBackground(any())).thenReturn(true);
+    when(local.worksInBackground(process, true)).thenReturn(true);
     assertKept();
   }
 
@@ -187,23 +201,73 @@ public class IdleProcessesTest {
 
   @Test
   public void aUserCannotKeepTheProcessOfAnother() throws IOException {
-    Metadata metadata = mock(Metadata.class);
+
     Optional<Entry> entry = Optional.of(own.entries().get(0));
     when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
     when(own.touch(REF)).thenReturn(true);
-    IdleSettings settings = new IdleSettings(0, 0, 0, 0, 1, 0);
-    idle =
-        new IdleProcesses(
-            metadata,
-            servers,
-            peers,
-            cluster,
-            local,
-            settings,
-            new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD),
-            nanos::get);
     idle.close();
     assertFalse(idle.keep("group", "bob"::equals));
     assertTrue(idle.keep("group", "ann"::equals));
+  }
+
+  @Test
+  public void aWarmProcessStaysWhileItIsWishedAgain() {
+    for (int version = 7; version < 12; version++) {
+      markAsWarm(version);
+      idle.check();
+      nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+    }
+    verify(local, never()).forget(any());
+
+    passTheLimit();
+    verify(local, atLeastOnce()).forget(REF);
+  }
+
+  @Test
+  public void onlyWorkOfItsPrecodeKeepsAWarmProcess() throws TException {
+    markAsWarm(7);
+    when(local.worksInBackground(process, false)).thenReturn(true);
+    when(local.properties("s")).thenReturn(Map.of("zeppelin.SparkInterpreter.precode", "stream"));
+    assertKept();
+
+    when(local.properties("s")).thenReturn(Map.of());
+    passTheLimit();
+    verify(local, atLeastOnce()).forget(REF);
+  }
+
+  @Test
+  public void theUsersOfAProcessAreKnownAfterARestartOfAllServers() {
+    String key = "lock/idle-users/group";
+    when(metadata.commit(any()))
+        .thenAnswer(
+            call -> {
+              Command command = call.<List<Command>>getArgument(0).get(0);
+              when(view.get(key))
+                  .thenReturn(
+                      command.isSetPut()
+                          ? Optional.of(new Entry().setValue(command.getPut().getValue()))
+                          : Optional.empty());
+              return new CompletableFuture<>();
+            });
+    when(local.hasVariables(process)).thenReturn(true);
+    ProcessRuns runs = cluster.runs().ofProcesses();
+    when(runs.notesOf("group")).thenReturn(List.of("first", "second"));
+    when(runs.usersOf("group")).thenAnswer(call -> new HashSet<>(Set.of("ann", "bob")));
+    idle.check();
+
+    when(runs.notesOf("group")).thenReturn(List.of());
+    when(runs.usersOf("group")).thenAnswer(call -> new HashSet<>());
+    idle.check();
+    assertEquals(
+        new ProcessUsage(false, Set.of("first", "second"), Set.of("ann", "bob")),
+        idle.askUsage(REF, false));
+    assertEquals(Set.of(), idle.askUsage(new ProcessRef("group", 8), false).getNoteIds());
+    verify(metadata).commit(any());
+
+    when(own.entries()).thenReturn(List.of());
+    when(view.versions("lock/idle-users/")).thenReturn(new TreeMap<>(Map.of("group", 9L)));
+    when(metadata.status().leading()).thenReturn(true);
+    idle.check();
+    assertEquals(Optional.empty(), view.get(key));
   }
 }

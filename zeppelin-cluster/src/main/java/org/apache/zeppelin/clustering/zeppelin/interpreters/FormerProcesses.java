@@ -228,7 +228,7 @@ public final class FormerProcesses {
   }
 
   /**
-   * Asks a Spark driver for jobs and streaming queries.
+   * Asks a process for Spark's jobs and streaming queries.
    *
    * @return what it has answered, or why it has not; empty if it has none
    */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -85,14 +85,23 @@ public final class ZeppelinIdle implements LocalIdle {
   }
 
   @Override
-  public boolean worksInBackground(ProcessEntry process) {
+  public boolean worksInBackground(ProcessEntry process, boolean cautious) {
+    if (!hasVariables(process)) {
+      return false;
+    }
     Set<String> names = new HashSet<>(classes(process));
     Optional.ofNullable(settings.get(process.getSettingId()))
         .ifPresent(setting -> names.add(setting.getGroup()));
-    if (names.stream().noneMatch(name -> name.toLowerCase(Locale.ROOT).contains("spark"))) {
-      return false;
-    }
-    Collection<String> work = processes.backgroundWork(process);
+    String kind = String.join(" ", names).toLowerCase(Locale.ROOT);
+    List<String> work =
+        cautious && kind.contains("livy")
+            ? List.of("Livy does not tell its jobs")
+            : processes.backgroundWork(process).stream()
+                .filter(
+                    answer ->
+                        answer.contains(BackgroundWork.ACTIVE)
+                            || (cautious && kind.contains("spark")))
+                .collect(Collectors.toList());
     if (!work.isEmpty()) {
       LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);
     }

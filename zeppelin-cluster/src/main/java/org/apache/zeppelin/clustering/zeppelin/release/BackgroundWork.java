@@ -16,6 +16,9 @@ import org.apache.zeppelin.resource.ResourceSet;
 @TouchesZeppelin("ask a process for work in the background")
 public final class BackgroundWork extends Application {
 
+  /** Part of the answer if there is work. */
+  public static final String ACTIVE = "Not idle: Spark has active ";
+
   public BackgroundWork(ApplicationContext context) {
     super(context);
   }
@@ -29,13 +32,13 @@ public final class BackgroundWork extends Application {
   public void unload() throws ApplicationException {
     String work;
     try {
-      work = hasStreams() ? "streaming queries" : hasJobs() ? "jobs" : "";
+      work = hasStreams() ? "streaming queries" : hasJobs() ? "jobs" : hasDriver() ? "drivers" : "";
     } catch (ReflectiveOperationException | LinkageError e) {
       throw new ApplicationException("Spark does not tell its jobs: " + e, e);
     }
     if (!work.isEmpty()) {
       // Zeppelin logs the exception.
-      ApplicationException answer = new ApplicationException("Not idle: Spark has active " + work);
+      ApplicationException answer = new ApplicationException(ACTIVE + work);
       answer.setStackTrace(new StackTraceElement[0]);
       throw answer;
     }
@@ -53,10 +56,23 @@ public final class BackgroundWork extends Application {
 
   /** Does not create a context. */
   private static boolean hasJobs() throws ReflectiveOperationException {
-    Class<?> contexts = Class.forName("org.apache.spark.SparkContext$");
+    Class<?> contexts;
+    try {
+      contexts = Class.forName("org.apache.spark.SparkContext$");
+    } catch (ClassNotFoundException noSpark) {
+      return false;
+    }
     Object active = call(contexts.getField("MODULE$").get(null), "getActive");
     return (Boolean) call(active, "isDefined")
         && ((int[]) call(call(call(active, "get"), "statusTracker"), "getActiveJobIds")).length > 0;
+  }
+
+  /** PySpark in {@code %python} starts a driver of its own, which cannot be asked for its jobs. */
+  private static boolean hasDriver() {
+    return ProcessHandle.current()
+        .descendants()
+        .flatMap(child -> child.info().commandLine().stream())
+        .anyMatch(line -> line.contains("org.apache.spark.deploy.SparkSubmit"));
   }
 
   private static Object call(Object target, String method) throws ReflectiveOperationException {
