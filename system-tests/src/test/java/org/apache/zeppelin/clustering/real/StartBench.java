@@ -64,6 +64,7 @@ public final class StartBench {
   private static final int SERVERS = 3;
   private static final int OWNER = 1;
   private static final int SHORT_RUNS = 40;
+  private static final int SHORT_RUN_SECONDS = 10;
   private static final int WARM_RUNS = 100;
   private static final int SHORT_READING_SECONDS = 5;
   private static final int LONG_READING_SECONDS = 60;
@@ -152,7 +153,7 @@ public final class StartBench {
       }
       Side side = new Side(zeppelin, servers);
       for (Row row : rows) {
-        side.measure(row);
+        side.measureWhole(row);
         System.err.println(name + ", milliseconds: " + side.millis);
       }
       return side;
@@ -195,7 +196,20 @@ public final class StartBench {
       this.browser = count;
     }
 
-    void measure(Row row) throws IOException, InterruptedException {
+    /** A plain Zeppelin can set a paragraph that has finished back to RUNNING, for good. */
+    void measureWhole(Row row) throws IOException, InterruptedException {
+      try {
+        measure(row);
+      } catch (IOException e) {
+        if (!plain) {
+          throw e;
+        }
+        System.err.println("Repeating the row " + row + " on the plain Zeppelin: " + e);
+        measure(row);
+      }
+    }
+
+    private void measure(Row row) throws IOException, InterruptedException {
       switch (row) {
         case COLD:
           cold();
@@ -277,7 +291,7 @@ public final class StartBench {
           CompletableFuture<Long> shown = user.next(PARAGRAPH, FINISHED, shown(mark));
           long begin = System.nanoTime();
           user.run(page.id, page.paragraphs.get(0), "%md " + mark);
-          nanos[i] = Watcher.at(shown) - begin;
+          nanos[i] = Watcher.at(shown.orTimeout(SHORT_RUN_SECONDS, TimeUnit.SECONDS)) - begin;
         }
         page.check(server, List.of("<p>mark-" + marks + "</p>"));
         return new Samples(nanos).median();
