@@ -12,10 +12,10 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 final class Appenders {
 
-  private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, PacedAppender> appenders = new ConcurrentHashMap<>();
 
   /** Replaces an earlier appender for the same server. */
-  void add(LogAppender appender) {
+  void add(PacedAppender appender) {
     appenders.put(appender.getFollowerId(), appender);
   }
 
@@ -38,14 +38,15 @@ final class Appenders {
    * index.
    *
    * @param committed the commit index
-   * @return false if the server lacks entries up to that index and must be tried again
+   * @return false if the server must be tried again: it lacks entries up to that index, or has not
+   *     answered later ones. Until it has, Ratis sends heartbeats without a usable commit index
    */
   boolean tellIfItHas(String server, long committed) {
-    LogAppender appender = appenders.get(RaftOptions.peerId(server));
+    PacedAppender appender = appenders.get(RaftOptions.peerId(server));
     if (appender == null || !appender.isRunning()) {
       return true;
     }
-    if (appender.getFollower().getMatchIndex() < committed) {
+    if (appender.getFollower().getMatchIndex() < committed || appender.hasPendingDataRequests()) {
       return false;
     }
     appender.triggerHeartbeat();

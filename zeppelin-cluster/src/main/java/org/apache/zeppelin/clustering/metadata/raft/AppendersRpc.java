@@ -104,13 +104,13 @@ public final class AppendersRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      LogAppender appender = new MarkingListenerAppender(server, state, follower);
+      PacedAppender appender = new MarkingListenerAppender(server, state, follower);
       appenders.add(appender);
       return appender;
     }
 
     /** Appenders use the connections without {@link GrpcServices}. */
-    private final class MarkingListenerAppender extends ListenerAppender {
+    private final class MarkingListenerAppender extends PacedAppender {
       private MarkingListenerAppender(
           RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         super(server, state, follower);
@@ -121,22 +121,10 @@ public final class AppendersRpc implements RpcType {
         return services;
       }
 
-      /**
-       * Entries wait for the answer to the former ones, and then share a message, which costs both
-       * servers much more than an entry. Ratis's own limit sends a heartbeat for each entry
-       * instead.
-       */
-      @Override
-      public boolean hasAppendEntries() {
-        return !hasPendingDataRequests() && super.hasAppendEntries();
-      }
-
       @Override
       public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
           throws RaftLogIOException {
-        if (!heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0) {
-          return null;
-        }
+
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         return request == null ? null : IdentityGuard.mark(request, identity.get());
       }
