@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.idle;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,13 @@ final class Eviction {
     this.others = parts.get(false);
   }
 
+  private Eviction(Eviction former, List<Holder> others) {
+    this.epoch = former.epoch;
+    this.user = former.user;
+    this.allowedBytes = former.allowedBytes;
+    this.others = others;
+  }
+
   /**
    * The memory of the user's other processes. Of the starts under way, only the earlier ones count,
    * so that two starts at the same time do not refuse each other.
@@ -94,7 +102,7 @@ final class Eviction {
   }
 
   /** The process to stop now: the oldest warm one, else the one that has been idle longest. */
-  Optional<Holder> victim(Map<String, Shortage> shortages) {
+  private Optional<Holder> victim(Map<String, Shortage> shortages) {
     long stopping = inTheWay(shortages).filter(h -> h.is(ProcessState.STOPPING)).count();
     if (inTheWay(shortages).anyMatch(h -> h.warm && !h.is(ProcessState.STOPPING))) {
       // Each start may have one process stopped at a time.
@@ -110,6 +118,24 @@ final class Eviction {
         .filter(
             h -> bytesOfUser(other -> !other.details.isEvictable() && !other.warm) <= allowedBytes)
         .max(Comparator.comparingLong(h -> h.details.getIdleMillis()));
+  }
+
+  /**
+   * Like {@link #victim(Map)}, but a warm process that works counts as used.
+   *
+   * @param works is asked only about a warm process that would be stopped
+   */
+  Optional<Holder> victim(Map<String, Shortage> shortages, Predicate<ProcessEntry> works) {
+    Optional<Holder> first = victim(shortages);
+    if (first.filter(h -> h.warm && works.test(h.process)).isEmpty()) {
+      return first;
+    }
+    Holder working = first.get();
+    List<Holder> rest = new ArrayList<>(others);
+    rest.set(
+        rest.indexOf(working),
+        new Holder(working.entry, false, working.details, working.expectedBytes));
+    return new Eviction(this, rest).victim(shortages, works);
   }
 
   private Stream<Holder> inTheWay(Map<String, Shortage> shortages) {

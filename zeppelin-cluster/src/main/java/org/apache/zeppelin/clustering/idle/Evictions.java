@@ -120,7 +120,7 @@ public final class Evictions implements Room {
       here.loadChanges();
     }
     eviction
-        .victim(shortages)
+        .victim(shortages, here::warmWorks)
         .filter(victim -> victim.warm || here.isLoadCurrent())
         .ifPresent(victim -> evict(RunningProcess.of(victim.entry)));
     return eviction.helps(shortages);

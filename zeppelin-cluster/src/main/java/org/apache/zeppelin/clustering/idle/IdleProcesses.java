@@ -96,6 +96,11 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     private Entry entry;
     private boolean warm;
     private long markVersion;
+
+    /** From the last wish until the latest expected use, which may be that of an earlier wish. */
+    private long keepMillis;
+
+    private long wishedMillis;
     private IdleLimit limit = IdleLimit.NONE;
     private String fault = "";
 
@@ -257,6 +262,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     long markVersion = WarmProcesses.version(view, entry);
     if (warm != it.warm || markVersion != it.markVersion) {
       it.clock.used(now());
+      long left = it.keepMillis == 0 ? 0 : it.keepMillis - (now() - it.wishedMillis);
+      it.keepMillis = Math.max(left, WarmProcesses.keepMillis(view, entry));
+      it.wishedMillis = now();
     }
     it.entry = entry;
     it.warm = warm;
@@ -265,7 +273,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     try {
       IdleLimit limit =
           warm
-              ? settings.ofWarm(properties, WarmProcesses.keepMillis(view, entry))
+              ? settings.ofWarm(properties, it.keepMillis)
               : settings.ofUsed(properties, local.hasVariables(it.process()));
       // Nobody could start a process of an administrator again.
       it.limit = it.process().isExisting() ? IdleLimit.NONE : limit;
@@ -302,13 +310,17 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   /** Work in the background counts as a use. */
   private boolean isQuiet(Watched it) {
     it.clock.asked(now());
-    // The jobs of a warm-up must not delay a real start. Only precode can have begun others.
-    boolean may = !it.warm || WarmRules.hasPrecode(local.properties(it.process().getSettingId()));
-    boolean works = may && local.worksInBackground(it.process(), !it.warm);
+    boolean works = it.warm ? warmWorks(it.process()) : local.worksInBackground(it.process(), true);
     if (works) {
       it.clock.used(now());
     }
     return !works;
+  }
+
+  /** The jobs of a warm-up must not delay a real start. Only precode can have begun others. */
+  boolean warmWorks(ProcessEntry process) {
+    return WarmRules.hasPrecode(local.properties(process.getSettingId()))
+        && local.worksInBackground(process, false);
   }
 
   private void warn(Watched it) {

@@ -23,7 +23,7 @@ public interface LocalIdle {
   /**
    * True if the process has work of Spark without a paragraph. Blocks up to 3 s.
    *
-   * @param cautious true if a process of Spark that does not tell counts as working
+   * @param cautious true if a process of Spark or Python that does not tell counts as working
    */
   boolean worksInBackground(ProcessEntry process, boolean cautious);
 }

@@ -63,17 +63,21 @@ final class EntryChanges {
   /** Commits the commands. A new manager gets the mark of a warm process with the entry. */
   private Result apply(Entry before, List<Command> commands) {
     ProcessEntry after = valueAfter(commands).getProcess();
-    if (!after.getManagerSession().equals(before.getValue().getProcess().getManagerSession())) {
-      Optional<Command> mark = WarmProcesses.passedOn(metadata.local(), before, after);
-      if (mark.isPresent()) {
-        List<Command> both = new ArrayList<>(commands);
-        both.add(mark.get());
-        Result result = Blocking.await(metadata.commit(both));
-        // Otherwise, the process may just have been used.
-        if (result.getCode() != ResultCode.CONFLICT) {
-          return result;
-        }
+    Optional<Command> mark =
+        after.getManagerSession().equals(before.getValue().getProcess().getManagerSession())
+            ? Optional.empty()
+            : WarmProcesses.passedOn(metadata.local(), before, after);
+    while (mark.isPresent()) {
+      Command tried = mark.get();
+      List<Command> both = new ArrayList<>(commands);
+      both.add(tried);
+      Result result = Blocking.await(metadata.commit(both));
+      if (result.getCode() != ResultCode.CONFLICT) {
+        return result;
       }
+      // The process may just have been used, or expected again. The read updates the local view.
+      Blocking.await(metadata.get(before.getKey()));
+      mark = WarmProcesses.passedOn(metadata.local(), before, after).filter(m -> !m.equals(tried));
     }
     return Blocking.await(metadata.commit(commands));
   }

@@ -107,7 +107,7 @@ public final class WarmProcesses {
   /** Starts the idle time of a process again, if it is warm and unused. Blocks for a commit. */
   public void expect(Entry process, long keepMillis) {
     MetadataView view = metadata.local();
-    String keep = Long.toString(Math.max(keepMillis, keepMillis(view, process)));
+    String keep = Long.toString(keepMillis);
     mark(view, process)
         .ifPresent(
             mark ->

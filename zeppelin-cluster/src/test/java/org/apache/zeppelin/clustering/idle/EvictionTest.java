@@ -47,7 +47,7 @@ public class EvictionTest {
 
   private String victim(Map<String, Shortage> shortages) {
     return eviction()
-        .victim(shortages)
+        .victim(shortages, process -> process.getInterpreterGroupId().startsWith("stream"))
         .map(holder -> holder.entry.getValue().getProcess().getInterpreterGroupId())
         .orElse("");
   }
@@ -64,6 +64,17 @@ public class EvictionTest {
     add("warm", "bob", "a", ProcessState.RUNNING, true);
     assertEquals("warm", victim(MEMORY));
     assertEquals("warm", victim(Map.of("a", Shortage.PROCESSES)));
+  }
+
+  @Test
+  public void aWarmProcessThatWorksDoesNotShieldTheOthers() {
+    add("stream", "bob", "a", ProcessState.RUNNING, true);
+    add("stream too", "bob", "a", ProcessState.RUNNING, true);
+    assertEquals("", victim(MEMORY));
+    addIdle("idle", 20, true);
+    assertEquals("idle", victim(MEMORY));
+    add("warm", "bob", "a", ProcessState.RUNNING, true);
+    assertEquals("warm", victim(MEMORY));
   }
 
   @Test

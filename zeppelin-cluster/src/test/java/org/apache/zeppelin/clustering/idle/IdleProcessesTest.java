@@ -105,11 +105,15 @@ public class IdleProcessesTest {
   }
 
   private void markAsWarm(long version) {
+    markAsWarm(version, 0);
+  }
+
+  private void markAsWarm(long version, long keepMillis) {
     Entry mark =
         new Entry()
             .setEpoch(7)
             .setVersion(version)
-            .setValue(EntryValue.lock(new LockEntry("0", "session")));
+            .setValue(EntryValue.lock(new LockEntry(Long.toString(keepMillis), "session")));
     when(view.get("lock/warm/group")).thenReturn(Optional.of(mark));
   }
 
@@ -217,6 +221,20 @@ public class IdleProcessesTest {
       idle.check();
       nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
     }
+    verify(local, never()).forget(any());
+
+    passTheLimit();
+    verify(local, atLeastOnce()).forget(REF);
+  }
+
+  @Test
+  public void aLaterWishNeitherEndsNorRepeatsTheHourOfASetTime() {
+    markAsWarm(7, TimeUnit.HOURS.toMillis(1));
+    idle.check();
+    nanos.addAndGet(TimeUnit.MINUTES.toNanos(55));
+    markAsWarm(8, 0);
+    passTheLimit();
+    passTheLimit();
     verify(local, never()).forget(any());
 
     passTheLimit();

@@ -6,6 +6,10 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -182,5 +187,29 @@ public class WarmProcessesTest extends ProcessServers {
     assertEquals(0, unused());
     assertFalse(cluster(1).warm().endIfUnused(process.ref(), "test"));
     TestNodes.await("no mark is left", () -> marks().isEmpty());
+  }
+
+  @Test
+  public void theMarkIsPassedOnWhileTheProcessIsExpectedAgain() throws Exception {
+    warm();
+    Metadata real = nodes.get(2).metadata;
+    Entry entry = Blocking.await(real.get(ProcessCommands.key(GROUP))).orElseThrow();
+    Metadata overtaken = mock(Metadata.class, delegatesTo(real));
+    doAnswer(
+            call -> {
+              cluster(2).warm().expect(entry, 3);
+              return real.commit(call.getArgument(0));
+            })
+        .doAnswer(delegatesTo(real))
+        .when(overtaken)
+        .commit(any());
+    String session = nodes.get(2).servers.requireSession();
+
+    Entry moved =
+        new EntryChanges(overtaken, null)
+            .commit(entry, ProcessCommands.managedBy(entry, nodes.get(2).id, session));
+
+    assertEquals(1, unused());
+    assertEquals(3, WarmProcesses.keepMillis(real.local(), moved));
   }
 }

@@ -100,7 +100,7 @@ public final class ZeppelinIdle implements LocalIdle {
                 .filter(
                     answer ->
                         answer.contains(BackgroundWork.ACTIVE)
-                            || (cautious && kind.contains("spark")))
+                            || (cautious && (kind.contains("spark") || kind.contains("python"))))
                 .collect(Collectors.toList());
     if (!work.isEmpty()) {
       LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);
