@@ -124,7 +124,6 @@ public final class AppendersRpc implements RpcType {
       @Override
       public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
           throws RaftLogIOException {
-
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         return request == null ? null : IdentityGuard.mark(request, identity.get());
       }

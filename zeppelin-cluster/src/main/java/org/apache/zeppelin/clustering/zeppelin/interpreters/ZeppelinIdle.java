@@ -93,6 +93,7 @@ public final class ZeppelinIdle implements LocalIdle {
     Optional.ofNullable(settings.get(process.getSettingId()))
         .ifPresent(setting -> names.add(setting.getGroup()));
     String kind = String.join(" ", names).toLowerCase(Locale.ROOT);
+    boolean usuallyHasDriver = kind.contains("spark") || kind.contains("python");
     List<String> work =
         cautious && kind.contains("livy")
             ? List.of("Livy does not tell its jobs")
@@ -100,7 +101,9 @@ public final class ZeppelinIdle implements LocalIdle {
                 .filter(
                     answer ->
                         answer.contains(BackgroundWork.ACTIVE)
-                            || (cautious && (kind.contains("spark") || kind.contains("python"))))
+                            || (cautious
+                                && (usuallyHasDriver
+                                    || answer.equals(ZeppelinProcesses.NO_ANSWER))))
                 .collect(Collectors.toList());
     if (!work.isEmpty()) {
       LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin("start, drop and end the groups of this server")
 public final class ZeppelinProcesses implements LocalInterpreters {
 
+  /** The work in the background of a process that was silent. */
+  static final String NO_ANSWER = "no answer";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcesses.class);
 
   private static final String LOCAL_REPO = "zeppelin.interpreter.localRepo";
@@ -181,7 +184,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   Collection<String> backgroundWork(ProcessEntry process) {
     String group = process.getInterpreterGroupId();
     UnownedProcess link = links.to(group, group, process.getHost(), process.getPort(), false);
-    AtomicReference<Collection<String>> work = new AtomicReference<>(List.of("no answer"));
+    AtomicReference<Collection<String>> work = new AtomicReference<>(List.of(NO_ANSWER));
     try {
       ProcessTermination.returns(
           "cluster-background-work",

@@ -26,17 +26,23 @@ public class ZeppelinIdleTest {
   }
 
   @Test
-  public void aProcessThatCanHaveADriverIsKeptIfItDoesNotAnswer() {
+  public void sparkAndPythonAreKeptIfTheyCannotBeAsked() {
     for (String name : List.of("SparkInterpreter", "PythonInterpreter", "IPythonInterpreter")) {
-      assertTrue(name, works(name, true, "no answer"));
-      assertFalse(name, works(name, false, "no answer"));
+      assertTrue(name, works(name, true, "no such jar"));
+      assertFalse(name, works(name, false, "no such jar"));
       assertFalse(name, works(name, true));
     }
   }
 
   @Test
-  public void anotherProcessIsKeptOnlyIfItReportsWork() {
-    assertFalse(works("ShellInterpreter", true, "no answer"));
+  public void anyProcessIsKeptIfItIsTooBusyToAnswer() {
+    assertTrue(works("ShellInterpreter", true, ZeppelinProcesses.NO_ANSWER));
+    assertFalse(works("ShellInterpreter", false, ZeppelinProcesses.NO_ANSWER));
+  }
+
+  @Test
+  public void anotherProcessThatCannotBeAskedIsIdle() {
+    assertFalse(works("ShellInterpreter", true, "no such jar"));
     assertTrue(works("ShellInterpreter", false, BackgroundWork.ACTIVE + "drivers"));
   }
 }
