@@ -179,7 +179,7 @@ public class BadLuckCases {
         run -> run.code.equals("SUCCESS"));
   }
 
-  private static void signal(String name, long pid) throws Exception {
+  static void signal(String name, long pid) throws Exception {
     assertEquals(0, new ProcessBuilder("kill", "-" + name, String.valueOf(pid)).start().waitFor());
   }
 

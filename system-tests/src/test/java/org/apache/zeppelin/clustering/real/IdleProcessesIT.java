@@ -199,6 +199,44 @@ public class IdleProcessesIT {
   }
 
   @Test
+  public void aSilentProcessIsKeptUntilItAnswers() throws Exception {
+    setting("used", Map.of(TIMEOUT, "3000"));
+    setting(
+        "prepared",
+        Map.of(
+            WARM,
+            "true",
+            "zeppelin.cluster.idle.warm.timeout.ms",
+            "3000",
+            "zeppelin.SampleInterpreter.precode",
+            "set x 1"));
+
+    try (Browser reader = Browser.connect(cluster, 2)) {
+      reader.open(cluster.note(2, "prepared", "%prepared get x"));
+      assertKeptWhileSilent("prepared");
+    }
+    cluster.run(1, "%used set x 1").success();
+    assertKeptWhileSilent("used");
+  }
+
+  private static void assertKeptWhileSilent(String setting) throws Exception {
+    JsonObject idle = cluster.await("the limit", () -> process(setting), p -> p.has("stopTime"));
+    int manager = cluster.numberOf(1, idle.get("server").getAsString());
+    String kept = "group=" + idle.get("interpreterGroupId").getAsString() + ": [no answer]";
+    ProcessHandle silent = ProcessHandle.of(idle.get("pid").getAsLong()).orElseThrow();
+    BadLuckCases.signal("STOP", silent.pid());
+    try {
+      cluster.await("the check", () -> cluster.log(manager).contains(kept), found -> found);
+      assertEquals("RUNNING", process(setting).get("state").getAsString());
+    } finally {
+      if (silent.isAlive()) {
+        BadLuckCases.signal("CONT", silent.pid());
+      }
+    }
+    cluster.await("the stop", () -> process(setting), p -> p.size() == 0);
+  }
+
+  @Test
   public void theBudgetCountsWhatAConfParagraphAsksFor() throws Exception {
     cluster.await(
         "the end of the other cases' processes", () -> cluster.processes(1), List::isEmpty);

@@ -21,7 +21,7 @@ public interface LocalIdle {
   boolean hasVariables(ProcessEntry process);
 
   /**
-   * True if the process has work of Spark without a paragraph. Blocks up to 3 s.
+   * True if the process has work of Spark without a paragraph, or is silent. Blocks up to 3 s.
    *
    * @param cautious true if a process of Spark or Python that does not tell counts as working
    */

@@ -101,9 +101,8 @@ public final class ZeppelinIdle implements LocalIdle {
                 .filter(
                     answer ->
                         answer.contains(BackgroundWork.ACTIVE)
-                            || (cautious
-                                && (usuallyHasDriver
-                                    || answer.equals(ZeppelinProcesses.NO_ANSWER))))
+                            || answer.equals(ZeppelinProcesses.NO_ANSWER)
+                            || (cautious && usuallyHasDriver))
                 .collect(Collectors.toList());
     if (!work.isEmpty()) {
       LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);

@@ -37,7 +37,7 @@ public class ZeppelinIdleTest {
   @Test
   public void anyProcessIsKeptIfItIsTooBusyToAnswer() {
     assertTrue(works("ShellInterpreter", true, ZeppelinProcesses.NO_ANSWER));
-    assertFalse(works("ShellInterpreter", false, ZeppelinProcesses.NO_ANSWER));
+    assertTrue(works("ShellInterpreter", false, ZeppelinProcesses.NO_ANSWER));
   }
 
   @Test
