@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!--
-  All settings of zeppelin-cluster, with their defaults. To change one, copy it to Zeppelin's
-  conf/zeppelin-site.xml, or use install.sh.
+  All settings of zeppelin-cluster, with their defaults. The twelve common ones come first. To
+  change one, copy it to Zeppelin's conf/zeppelin-site.xml or use install.sh, and restart the server.
 
   zeppelin.cluster.addr is required. Without it, Zeppelin runs as if the module were not installed.
   A server that other machines can reach also needs a secret or certificates.
@@ -17,7 +17,7 @@
 -->
 <configuration>
 
-  <!-- Servers -->
+  <!-- Common settings. Most clusters need no others. -->
 
   <property>
     <name>zeppelin.cluster.addr</name>
@@ -28,6 +28,93 @@
       cluster. To add or remove servers later, see docs/operations.md. On a new server, list this
       server and at least one member.</description>
   </property>
+  <property>
+    <name>zeppelin.cluster.secret.file</name>
+    <value></value>
+    <description>File with a secret that all servers share, relative to Zeppelin's home. With it,
+      servers encrypt their connections and accept only servers that have it. The secret must have
+      at least 20 characters: create it with 'openssl rand -base64 32'. Only Zeppelin's user and
+      group may have access to the file.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.dir</name>
+    <value>cluster</value>
+    <description>Per server: the directory of the replicated metadata and, unless the servers share
+      a storage, of all notes and their revisions. A relative path starts at Zeppelin's home. Do not
+      delete it. docs/storage.md describes backup and recovery.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.notes.storage</name>
+    <value>auto</value>
+    <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
+      zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
+      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is a
+      directory that no cluster shares yet, otherwise "shared". All servers must use the same
+      storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.backup.dir</name>
+    <value></value>
+    <description>Per server: the directory to which this server writes scheduled backups, relative
+      to Zeppelin's home. Use another disk. If empty, there are none. Not used with a shared
+      storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.admin.role</name>
+    <value>admin</value>
+    <description>Role of the users who may view and change the cluster with /api/cluster. Other
+      users see only the open notes that they may read, and their own processes. If Zeppelin has no
+      logins, everybody may do everything.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.timeout.ms</name>
+    <value>0</value>
+    <description>An interpreter process is stopped after this time without use, in milliseconds, and
+      its variables are lost. An interpreter property of the same name overrides it. 0:
+      never.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.placement.user.memory.mb</name>
+    <value>0</value>
+    <description>Maximum memory, in MB, of all interpreter processes that were started for one user,
+      including starts under way. A process counts with its measured or its expected memory,
+      whichever is higher (docs/sizing.md). A start beyond the limit fails, unless it is the user's
+      only process. 0: no limit.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.warm</name>
+    <value>true</value>
+    <description>Whether interpreters are started before they are needed. false on any server
+      switches this off for the whole cluster. An interpreter property of the same name selects
+      whether that interpreter is warmed.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.cron.runs.max</name>
+    <value>10</value>
+    <description>How many scheduled runs this server executes at a time. Further ones wait for their
+      turn, without a time limit. Runs that it continues or starts again do not count.
+      Each run starts its own interpreter processes. Choose a number for
+      which the servers have room: a start fails after zeppelin.cluster.placement.wait.ms without
+      room, or after zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.webhook.url.file</name>
+    <value></value>
+    <description>File with the URL to which ended runs of notes are posted as JSON, relative to
+      Zeppelin's home. The URL can hold a secret. Set it on all servers; they read it at their
+      start. Empty: no webhook.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.url</name>
+    <value></value>
+    <description>Git remote to which one server pushes all notes and revisions. Its readers see
+      private notes, too. The URL must not contain a login: see
+      zeppelin.cluster.mirror.password.file. If empty, there is no mirror. Needs own
+      storage.</description>
+  </property>
+
+  <!-- Servers -->
+
   <property>
     <name>zeppelin.cluster.server</name>
     <value></value>
@@ -63,13 +150,6 @@
       name.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.dir</name>
-    <value>cluster</value>
-    <description>Per server: the directory of the replicated metadata and, unless the servers share
-      a storage, of all notes and their revisions. A relative path starts at Zeppelin's home. Do not
-      delete it. docs/storage.md describes backup and recovery.</description>
-  </property>
-  <property>
     <name>zeppelin.cluster.labels</name>
     <value></value>
     <description>Per server: labels of this server, separated by commas. An interpreter can require
@@ -88,17 +168,9 @@
       zeppelin.cluster.placement.max applies.</description>
   </property>
 
-  <!-- Security: use a shared secret, PEM files or Java key stores. See docs/security.md. Relative
-       file names start at Zeppelin's home. -->
+  <!-- Security: PEM files or Java key stores instead of the shared secret. See docs/security.md.
+       Relative file names start at Zeppelin's home. -->
 
-  <property>
-    <name>zeppelin.cluster.secret.file</name>
-    <value></value>
-    <description>File with a secret that all servers share. With it, servers encrypt their
-      connections and accept only servers that have it. The secret must have at least 20 characters:
-      create it with 'openssl rand -base64 32'. Only Zeppelin's user and group may have access to
-      the file.</description>
-  </property>
   <property>
     <name>zeppelin.cluster.tls.certificate</name>
     <value></value>
@@ -141,8 +213,8 @@
   <property>
     <name>zeppelin.cluster.tls.reload.ms</name>
     <value>10000</value>
-    <description>Interval, in milliseconds, at which a server checks whether the files above have
-      changed. New connections use the new content.</description>
+    <description>Interval, in milliseconds, at which a server checks whether the files with its
+      secret, keys and certificates have changed. New connections use the new content.</description>
   </property>
   <property>
     <name>zeppelin.cluster.insecure</name>
@@ -168,24 +240,16 @@
       needs one or two connections.</description>
   </property>
 
-  <property>
-    <name>zeppelin.cluster.admin.role</name>
-    <value>admin</value>
-    <description>Role of the users who may view and change the cluster with /api/cluster. Other
-      users see only the open notes that they may read, and their own processes. If Zeppelin has no
-      logins, everybody may do everything.</description>
-  </property>
-
   <!-- Placement: the server on which an interpreter process starts -->
 
   <property>
     <name>zeppelin.cluster.placement.policy</name>
     <value>together</value>
-    <description>together: all processes of a user or a note start on the same server, also after a
-      restart, while that server has free capacity. least-loaded: the server with the lowest load.
-      spread: the server with the fewest processes. pack: the server with the highest load that is
-      below its limits. local-first: the server that needs the process, then the one with the lowest
-      load.</description>
+    <description>together: the isolated processes of a user or a note start on the same server, also
+      after a restart, while that server has free capacity; so do all shared processes.
+      least-loaded: the server with the lowest load. spread: the server with the fewest processes.
+      pack: the server with the highest load that is below its limits. local-first: the server that
+      needs the process, then the one with the lowest load.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.weight.cpu</name>
@@ -235,18 +299,29 @@
       user. 0: no limit.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.placement.user.memory.mb</name>
+    <name>zeppelin.cluster.placement.user.server.max</name>
     <value>0</value>
-    <description>Memory of all interpreter processes that were started for one user, including
-      starts under way. Each counts its measured memory, and at least the expected one. A start
-      beyond the limit fails, unless it is the user's only process. 0: no limit.</description>
+    <description>Maximum number of interpreter processes on each server that were started for one
+      user. 0: no limit.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.idle.timeout.ms</name>
-    <value>0</value>
-    <description>An interpreter process is stopped after this time without use, and its variables
-      are lost. An interpreter property of the same name overrides it. 0: never.</description>
+    <name>zeppelin.cluster.placement.wait.ms</name>
+    <value>600000</value>
+    <description>How long, in milliseconds, a start waits for a server with free capacity before it
+      fails.</description>
   </property>
+  <property>
+    <name>zeppelin.cluster.placement.recheck.ms</name>
+    <value>1000</value>
+    <description>Interval, in milliseconds, at which a waiting start checks the servers
+      again.</description>
+  </property>
+  <!-- zeppelin.cluster.placement.labels is a property of an interpreter, not a setting of a server.
+       Its value is a list of labels, separated by commas. The interpreter process starts only on
+       servers that have all these labels (zeppelin.cluster.labels). -->
+
+  <!-- Idle and warm interpreter processes: see docs/operations.md -->
+
   <property>
     <name>zeppelin.cluster.idle.evict.ms</name>
     <value>0</value>
@@ -273,18 +348,6 @@
     <description>Time between two checks of idle processes. At least 100.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.placement.user.server.max</name>
-    <value>0</value>
-    <description>Maximum number of interpreter processes on each server that were started for one
-      user. 0: no limit.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.warm</name>
-    <value>true</value>
-    <description>Whether interpreters are started before they are needed. Must be true on all
-      servers for that. An interpreter setting can have a property with the same name.</description>
-  </property>
-  <property>
     <name>zeppelin.cluster.warm.memory.fraction</name>
     <value>0.25</value>
     <description>Part of a machine's memory, from 0 to 1, that unused warm processes may
@@ -302,67 +365,16 @@
     <description>How long, in milliseconds, a warm process may take to open its interpreters and
       run its warm-up code. Then it is ended.</description>
   </property>
-  <property>
-    <name>zeppelin.cluster.placement.wait.ms</name>
-    <value>600000</value>
-    <description>How long, in milliseconds, a start waits for a server with free capacity before it
-      fails.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.placement.recheck.ms</name>
-    <value>1000</value>
-    <description>Interval, in milliseconds, at which a waiting start checks the servers
-      again.</description>
-  </property>
-  <!-- zeppelin.cluster.placement.labels is a property of an interpreter, not a setting of a server.
-       Its value is a list of labels, separated by commas. The interpreter process starts only on
-       servers that have all these labels (zeppelin.cluster.labels). -->
 
-  <!-- Timeouts and intervals -->
+  <!-- Notes and backups: see docs/storage.md -->
 
-  <property>
-    <name>zeppelin.cluster.heartbeat.interval.ms</name>
-    <value>1000</value>
-    <description>Interval, in milliseconds, at which a server sends a heartbeat to the leader. It is
-      longer in a cluster of more than 30 servers.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.session.timeout.ms</name>
-    <value>5000</value>
-    <description>Time without a heartbeat, in milliseconds, after which the leader ends the session
-      of a server and other servers take over its notes and processes. At least three heartbeat
-      intervals. If a server refuses connections, the leader ends its session at once, but only if
-      the notes are in a folder of the file system (VFSNotebookRepo, GitNotebookRepo).</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.load.window.ms</name>
-    <value>10000</value>
-    <description>Time, in milliseconds, over which the CPU and memory usage of a server is averaged.
-      At least one heartbeat interval.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.values.timeout.ms</name>
-    <value>3000</value>
-    <description>How long, in milliseconds, z.get waits for the other interpreter processes if its
-      own process has no value with this name. All processes are called at the same time. The values
-      of a process that does not answer in time are left out, and the server logs the process. While
-      z.get reads a value, the server probes the process of the value at this interval. If three
-      probes in a row are not answered, z.get fails.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.start.timeout.ms</name>
-    <value>660000</value>
-    <description>How long, in milliseconds, a server waits until another server has started an
-      interpreter process. Must be longer than zeppelin.interpreter.connect.timeout of Zeppelin, so
-      that users see the error of the start instead of this timeout.</description>
-  </property>
   <property>
     <name>zeppelin.cluster.notes.max</name>
     <value>150000</value>
-    <description>The number of notes, including the trash, from which users cannot add more. Notes
-      that a storage already has are always taken over. Raise the heap with this limit.</description>
+    <description>Maximum number of notes, including the trash. At this limit, users cannot add
+      notes. Notes that a storage already has are always taken over. Raise the heap with this
+      limit.</description>
   </property>
-
   <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>300000</value>
@@ -372,17 +384,8 @@
   <property>
     <name>zeppelin.cluster.note.idle.max.bytes</name>
     <value>67108864</value>
-    <description>Estimated memory, in bytes, of all such notes of one server. Beyond it, the server
-      releases the least recently used ones at once.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.notes.storage</name>
-    <value>auto</value>
-    <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
-      zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
-      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is a
-      directory that no cluster shares yet, otherwise "shared". Must have the same effect on all
-      servers.</description>
+    <description>Maximum estimated memory, in bytes, of the unused notes that one server owns.
+      Beyond it, the server releases the least recently used ones at once.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
@@ -392,10 +395,17 @@
       use it as its zeppelin.notebook.dir. If empty, there is no copy.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.backup.dir</name>
-    <value></value>
-    <description>Directory to which this server writes scheduled backups, relative to Zeppelin's
-      home. Use another disk. If empty, there are none. Not used with a shared storage.</description>
+    <name>zeppelin.cluster.notes.former.check.ms</name>
+    <value>60000</value>
+    <description>Time between two searches for new or changed files in zeppelin.notebook.dir after
+      its import, in milliseconds, for each 1,000 files. Not used with a shared storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.notes.free.min.bytes</name>
+    <value>1073741824</value>
+    <description>Free disk space, in bytes, that is reserved for the metadata of the cluster. With
+      less free space, a server stores no notes. Not used with a shared storage.
+    </description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.interval.ms</name>
@@ -408,12 +418,49 @@
     <description>Number of scheduled backups that are kept, at least 2. Each backup replaces the
       oldest one.</description>
   </property>
+
+  <!-- Git mirror: see docs/git.md -->
+
   <property>
-    <name>zeppelin.cluster.runs.webhook.url.file</name>
+    <name>zeppelin.cluster.mirror.branch</name>
+    <value>zeppelin-cluster</value>
+    <description>Branch of the mirror. The mirror replaces or removes all its .zpln files.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.user</name>
+    <value>git</value>
+    <description>User name for the remote of the mirror.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.password.file</name>
     <value></value>
-    <description>File with the URL to which ended runs of notes are posted as JSON, relative to
-      Zeppelin's home. The URL can hold a secret. Set it on all servers; they read it at their
-      start. Empty: no webhook.</description>
+    <description>File with the password or token for the remote of the mirror, relative to
+      Zeppelin's home. It is read for each connection.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.ssh.config.file</name>
+    <value></value>
+    <description>Configuration of the program ssh for an SSH remote of the mirror, relative to
+      Zeppelin's home. If empty, ssh uses ~/.ssh of Zeppelin's user.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.interval.ms</name>
+    <value>60000</value>
+    <description>Time between two pushes to the mirror, in milliseconds.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.mirror.timeout.ms</name>
+    <value>60000</value>
+    <description>A push fails if the remote is silent for this time, in milliseconds.</description>
+  </property>
+
+  <!-- Schedules, runs and the webhook: see docs/runs.md -->
+
+  <property>
+    <name>zeppelin.cluster.cron.wait.ms</name>
+    <value>2000</value>
+    <description>How long, in milliseconds, the other servers wait until the owner of a scheduled
+      note runs it. Then they ask the owner to run it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.outcomes</name>
@@ -450,56 +497,23 @@
       reported.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.mirror.url</name>
-    <value></value>
-    <description>Git remote to which one server pushes all notes and revisions. Its readers see
-      private notes, too. Without a login. If empty, there is no mirror. Needs own storage.</description>
+    <name>zeppelin.cluster.runs.history.count</name>
+    <value>20</value>
+    <description>How many ended runs of each note the cluster keeps, including skipped and missed
+      ones. The last failure stays until a run succeeds. Every server has them in memory, with
+      about 1 KB for each.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.mirror.branch</name>
-    <value>zeppelin-cluster</value>
-    <description>Branch of the mirror. The mirror replaces or removes all its .zpln files.</description>
+    <name>zeppelin.cluster.runs.parameters.max.bytes</name>
+    <value>65536</value>
+    <description>Largest size, in bytes of JSON, of the parameters of a run of a whole note that are
+      written to the Raft log, together with the form values that they replace. A run with larger
+      parameters fails if its note moves to another server. With 0, no parameters are written.
+      They are encrypted if zeppelin.credentials.encryptKey is set.</description>
   </property>
-  <property>
-    <name>zeppelin.cluster.mirror.user</name>
-    <value>git</value>
-    <description>User name for the remote of the mirror.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.mirror.password.file</name>
-    <value></value>
-    <description>File with the password or token for the remote of the mirror, relative to
-      Zeppelin's home. It is read for each connection.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.mirror.ssh.config.file</name>
-    <value></value>
-    <description>Configuration of the program ssh for an SSH remote of the mirror, relative to
-      Zeppelin's home. If empty, ssh uses ~/.ssh of Zeppelin's user.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.mirror.interval.ms</name>
-    <value>60000</value>
-    <description>Time between two pushes to the mirror, in milliseconds.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.mirror.timeout.ms</name>
-    <value>60000</value>
-    <description>A push fails if the remote is silent for this time, in milliseconds.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.notes.former.check.ms</name>
-    <value>60000</value>
-    <description>Time between two searches for new or changed files in zeppelin.notebook.dir after
-      its import, in milliseconds, for each 1,000 files. Not used with a shared storage.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.notes.free.min.bytes</name>
-    <value>1073741824</value>
-    <description>Free disk space, in bytes, that is reserved for the metadata of the cluster. With
-      less free space, a server stores no notes. Not used with a shared storage.
-    </description>
-  </property>
+
+  <!-- Draining and stopping a server -->
+
   <property>
     <name>zeppelin.cluster.drain.wait.ms</name>
     <value>600000</value>
@@ -515,12 +529,6 @@
       whole cluster stops. For scripts without a login.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.call.timeout.ms</name>
-    <value>10000</value>
-    <description>Timeout, in milliseconds, of calls between servers about interpreter processes,
-      except calls that start a process.</description>
-  </property>
-  <property>
     <name>zeppelin.cluster.interpreter.close.timeout.ms</name>
     <value>30000</value>
     <description>How long, in milliseconds, the interpreters of a process may take to close before the
@@ -534,41 +542,57 @@
       another online server takes them over when the cluster has a majority. The last server ends its
       own. The systemd drop-in sets it.</description>
   </property>
+
+  <!-- Timeouts and intervals -->
+
+  <property>
+    <name>zeppelin.cluster.heartbeat.interval.ms</name>
+    <value>1000</value>
+    <description>Interval, in milliseconds, at which a server sends a heartbeat to the leader. It is
+      longer in a cluster of more than 30 servers.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.session.timeout.ms</name>
+    <value>5000</value>
+    <description>Time without a heartbeat, in milliseconds, after which the leader ends the session
+      of a server and other servers take over its notes and processes. At least three heartbeat
+      intervals. If a server refuses connections, the leader ends its session at once, but only with
+      own storage, or if the notes are in a folder of the file system (VFSNotebookRepo,
+      GitNotebookRepo).</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.load.window.ms</name>
+    <value>10000</value>
+    <description>Time, in milliseconds, over which the CPU and memory usage of a server is averaged.
+      At least one heartbeat interval.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.values.timeout.ms</name>
+    <value>3000</value>
+    <description>How long, in milliseconds, z.get waits for the other interpreter processes if its
+      own process has no value with this name. All processes are called at the same time. The values
+      of a process that does not answer in time are left out, and the server logs the process. While
+      z.get reads a value, the server probes the process of the value at this interval. If three
+      probes in a row are not answered, z.get fails.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.start.timeout.ms</name>
+    <value>660000</value>
+    <description>How long, in milliseconds, a server waits until another server has started an
+      interpreter process. Must be longer than zeppelin.interpreter.connect.timeout of Zeppelin, so
+      that users see the error of the start instead of this timeout.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.call.timeout.ms</name>
+    <value>10000</value>
+    <description>Timeout, in milliseconds, of calls between servers about interpreter processes,
+      except calls that start a process.</description>
+  </property>
   <property>
     <name>zeppelin.cluster.request.timeout.ms</name>
     <value>10000</value>
     <description>Timeout, in milliseconds, of a read or write of the metadata, with all retries. At
       least 3000. If there is no majority, the error names the missing servers.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.cron.wait.ms</name>
-    <value>2000</value>
-    <description>How long, in milliseconds, the other servers wait until the owner of a scheduled
-      note runs it. Then they ask the owner to run it.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.cron.runs.max</name>
-    <value>10</value>
-    <description>How many scheduled runs this server executes at a time. Further ones wait for their
-      turn, without a time limit. Runs that it continues or starts again do not count.
-      Each run starts its own interpreter processes. Choose a number for
-      which the servers have room: a start fails after zeppelin.cluster.placement.wait.ms without
-      room, or after zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.runs.history.count</name>
-    <value>20</value>
-    <description>How many ended runs of each note the cluster keeps, including skipped and missed
-      ones. The last failure stays until a run succeeds. Every server has them in memory, with
-      about 1 KB for each.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.runs.parameters.max.bytes</name>
-    <value>65536</value>
-    <description>Largest size, in bytes of JSON, of the parameters of a run of a whole note that are
-      written to the Raft log, together with the form values that they replace. A run with larger
-      parameters fails if its note moves to another server. With 0, no parameters are written.
-      They are encrypted if zeppelin.credentials.encryptKey is set.</description>
   </property>
   <property>
     <name>zeppelin.cluster.election.timeout.min.ms</name>
@@ -581,7 +605,8 @@
   <property>
     <name>zeppelin.cluster.election.timeout.max.ms</name>
     <value>1200</value>
-    <description>Maximum time, in milliseconds. Must be greater than the minimum.</description>
+    <description>Maximum time without a heartbeat from the leader, in milliseconds, after which a
+      server starts an election. Must be greater than the minimum.</description>
   </property>
 
   <!-- Logins that are valid on all servers: see conf/shiro-cluster.ini -->
