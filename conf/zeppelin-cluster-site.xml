@@ -376,6 +376,13 @@
       limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.page.failover</name>
+    <value>true</value>
+    <description>Whether a script in Zeppelin's pages keeps typed text and moves the page to another
+      server after a failure. With false, a page loads its note again when a server stops, and loses
+      the text that it has not sent.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>300000</value>
     <description>How long, in milliseconds, a server owns a note that no browser shows and in which

@@ -60,6 +60,9 @@ public final class DelayedSaves implements AutoCloseable {
 
     /** The ends of postponed saves, by the number of their change. */
     private final NavigableMap<Long, CompletableFuture<Boolean>> postponed = new TreeMap<>();
+
+    /** The callers of {@link #whenSaved}, by the number of the last change before their call. */
+    private final NavigableMap<Long, Consumer<Boolean>> waiting = new TreeMap<>();
   }
 
   /**
@@ -154,7 +157,10 @@ public final class DelayedSaves implements AutoCloseable {
 
   /** The changes up to this number are saved, or are lost with the note. */
   private void settled(String noteId, Unsaved note, long changes, boolean saved) {
+    List<Consumer<Boolean>> waiting;
     synchronized (this) {
+      waiting = new ArrayList<>(note.waiting.headMap(changes, true).values());
+      note.waiting.headMap(changes, true).clear();
       note.pauseTicks = 0;
       note.ticksLeft = 0;
       if (note.changes == changes) {
@@ -162,6 +168,23 @@ public final class DelayedSaves implements AutoCloseable {
       }
     }
     endPostponed(note, changes, saved);
+    waiting.forEach(each -> each.accept(saved));
+  }
+
+  /**
+   * Reports when the changes before this call are saved. Does not block.
+   *
+   * @param saved gets false if they are lost with the note; must not block
+   */
+  public void whenSaved(String noteId, Consumer<Boolean> saved) {
+    synchronized (this) {
+      Unsaved note = unsaved.get(noteId);
+      if (note != null) {
+        note.waiting.merge(note.changes, saved, Consumer::andThen);
+        return;
+      }
+    }
+    saved.accept(true);
   }
 
   private void endPostponed(Unsaved note, long changes, boolean kept) {

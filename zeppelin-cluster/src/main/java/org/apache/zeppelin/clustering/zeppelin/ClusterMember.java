@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -80,6 +83,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final NoteCleanup cleanup = new NoteCleanup();
   private final MemberTree tree;
 
+  private final PageLinks pageLinks;
+  private final PageTurns pageTurns;
   private final Browsers browsers;
   private final IdleNotices idleNotices;
   private final MessageRouter messages;
@@ -132,13 +137,16 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             logins::userAndRoles,
             gateways.access::permissionsKnown,
             this::notebookServer);
+    this.pageLinks = new PageLinks(this::stateForPages,
+        () -> notebookServer().map(NotebookServer::getConnectionManager).map(Websockets::all).orElse(List.of()),
+        socket -> Websockets.pong(zeppelin, socket));
     this.browsers =
         new Browsers(
             zeppelin,
             logins::accepted,
             this::notebookServer,
             subscriptions,
-            () -> notices.current().map(Notices.Notice::text),
+            () -> notices.current().map(Notices.Notice::text), pageLinks,
             gateways.audit.messages());
     this.noteRuns =
         new ZeppelinRuns(
@@ -193,6 +201,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
     this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
+    this.pageTurns = new PageTurns(localNotes::inMemory, openNotes.owners(), delayedSaves, () -> services.servers().session().isPresent());
     this.saves =
         new RequestSaves(
             openNotes.owners(),
@@ -236,7 +245,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights, services.metadata(), known, zeppelin),
             subscriptions,
             saves,
-            postponedSaves,
+            postponedSaves, pageLinks, pageTurns,
             gateways.audit.messages(),
             socket -> {
               interpreters.live().opened(socket);
@@ -307,6 +316,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     cron.start();
     noteRuns.coordinator().start();
     search.start();
+    pageLinks.start();
+    services.servers().addDrainListener(drain -> pageLinks.stateChanged());
     draining.start();
     warming.start();
     idleNotices.start();
@@ -323,6 +334,13 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     JoinedServers.watch(services.metadata(), interpreters.events()::sendToJoined);
     JoinedServers.watch(services.metadata(), notices::sendToJoined);
     services.openSession();
+  }
+
+  private PageLinks.State stateForPages() {
+    if (services.servers().session().isEmpty()) {
+      return PageLinks.State.CUT;
+    }
+    return services.unready().isPresent() ? PageLinks.State.LEAVING : PageLinks.State.READY;
   }
 
   FileImport imports() {
@@ -431,6 +449,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     interpreters.closer().closeAll();
     access.close();
     openNotes.close();
+    pageLinks.close();
     tree.close();
     interpreters.close();
     services.servers().close();
@@ -458,6 +477,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   Browsers browsers() {
     return browsers;
   }
+
+  PageTurns pageTurns() {
+ return pageTurns;
+}
 
   MessageRouter messages() {
     return messages;

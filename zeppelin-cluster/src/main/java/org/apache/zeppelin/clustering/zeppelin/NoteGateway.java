@@ -71,13 +71,16 @@ final class NoteGateway implements ClusterNotes {
     ClusterMember member = joined.await();
     String noteId = note.getId();
     PostponedSaves postponed = member.postponedSaves();
-    member.saves().saveBegins(noteId, () -> NoteState.of(note));
+    // In this order: the saved note records each change that the save settles.
     Runnable settle = member.delayedSaves().saveBegins(noteId);
+    Runnable recorded = member.pageTurns().saveBegins(note);
+    member.saves().saveBegins(noteId, () -> NoteState.of(note));
     // Zeppelin sends a personalised paragraph also to the other pages of its user.
     BooleanSupplier postpones = () -> !note.isPersonalizedMode() && postponed.postpones(noteId);
     boolean written = actions().save(note, subject, postpones);
     member.saves().saveSucceeded(noteId);
     if (written) {
+      recorded.run();
       settle.run();
     }
   }

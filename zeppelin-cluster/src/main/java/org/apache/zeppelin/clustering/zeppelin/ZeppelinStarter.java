@@ -32,9 +32,10 @@ public final class ZeppelinStarter implements ClusterStarter {
       return Optional.empty();
     }
     StartCheck.require(zeppelin, Releases.presentVersion(), getClass().getClassLoader());
-    MenuEntry.add(configuration);
     IdleWebThreads.setDefaultTimeout(configuration);
-    module = ClusterModule.create(ClusterSettings.read(configuration), zeppelin);
+    ClusterSettings settings = ClusterSettings.read(configuration);
+    MenuEntry.add(configuration, settings.pageFailover());
+    module = ClusterModule.create(settings, zeppelin);
     return Optional.of(module);
   }
 

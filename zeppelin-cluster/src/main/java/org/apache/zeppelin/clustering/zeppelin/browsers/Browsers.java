@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final Supplier<Optional<NotebookServer>> server;
   private final Subscriptions subscriptions;
   private final Supplier<Optional<String>> notice;
+  private final PageLinks links;
   private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
@@ -64,12 +67,13 @@ public final class Browsers implements RemoteBrowser.Factory {
       Supplier<Optional<NotebookServer>> server,
       Subscriptions subscriptions,
       Supplier<Optional<String>> notice,
-      MessageAudit audit) {
+      PageLinks links, MessageAudit audit) {
     this.zeppelin = zeppelin;
     this.tickets = tickets;
     this.server = server;
     this.subscriptions = subscriptions;
     this.notice = notice;
+    this.links = links;
     this.audit = audit;
   }
 
@@ -88,7 +92,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   ZeppelinBrowser speaking(NotebookServer receiver, NotebookSocket socket, MessageHead head) {
     ZeppelinBrowser browser =
         browsers.computeIfAbsent(
-            socket, s -> new ZeppelinBrowser(receiver, s, tickets, subscriptions));
+            socket, s -> new ZeppelinBrowser(receiver, s, tickets, subscriptions, links));
     browser.shows(head);
     return browser;
   }
@@ -106,7 +110,7 @@ public final class Browsers implements RemoteBrowser.Factory {
       left(requests, socket);
       server
           .get()
-          .map(present -> new ZeppelinBrowser(present, socket, tickets, subscriptions))
+          .map(present -> new ZeppelinBrowser(present, socket, tickets, subscriptions, links))
           .ifPresent(requests::left);
     }
   }
@@ -125,9 +129,9 @@ public final class Browsers implements RemoteBrowser.Factory {
     return browsers.size();
   }
 
-  /** Sends a message to every browser that has used a note through this server. */
+  /** Tells every browser that has used a note through this server about the connection to the cluster. The script of a page does that itself. */
   public void sendAll(String text) {
-    browsers.values().forEach(browser -> browser.send(text));
+    browsers.keySet().stream().filter(socket -> !links.looksAfterItself(socket)).forEach(socket -> ZeppelinBrowser.send(socket, text));
   }
 
   /** Called with the first message of a user on a connection. */
@@ -189,9 +193,9 @@ public final class Browsers implements RemoteBrowser.Factory {
         .forEach(socket -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
   }
 
-  /** Called before each message to a browser. Returns true if it is sent later. */
+  /** Called before each message to a browser. Returns true if it is sent later, or in parts. */
   public boolean holds(NotebookSocket socket, String text) {
-    return held.holds(socket, text);
+    return !links.isSending() && (held.holds(socket, text) || links.rewrites(socket, text));
   }
 
   private List<NotebookSocket> connections(String noteId) {
@@ -249,6 +253,7 @@ public final class Browsers implements RemoteBrowser.Factory {
       if (sender.isEmpty()) {
         // The user has logged out since the browser's server checked the ticket.
         audit.notLoggedIn(head.operation(), call.user(), noteId);
+        reject(head);
         return;
       }
       subscriptions.spoke(socket, call.user());
@@ -261,11 +266,17 @@ public final class Browsers implements RemoteBrowser.Factory {
           audit.about(noteId);
           audit.end(Outcome.REFUSED);
           ZeppelinBrowser.send(socket, BrowserMessage.denied(e.getMessage()));
+          reject(head);
           return;
         }
       }
       receiver.onMessage(
           socket, BrowserMessage.withTicket(call.text(), head, sender.get().getTicket()));
+    }
+
+    /** The page opens the note again, and thus learns whether the refusal is final. */
+    private void reject(MessageHead head) {
+      head.mark().ifPresent(mark -> ZeppelinBrowser.send(socket, mark.receipt(Mark.Outcome.FAILED, Map.of("reason", "Your login or your right to read the note has ended"))));
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 import com.google.gson.JsonParseException;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -18,9 +19,9 @@ import org.apache.zeppelin.clustering.web.JsonDepth;
  */
 public final class MessageHead {
 
-  private static final Set<String> PARTS = Set.of("op", "principal", "ticket", "roles");
+  private static final Set<String> PARTS = Set.of("op", "principal", "ticket", "roles", "cluster");
   private static final String DATA = "data";
-  private static final Set<String> DATA_PARTS = Set.of("id", "noteId");
+  private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "known");
 
   /** Zeppelin accepts a number where it expects text. */
   private static final Set<JsonToken> TEXTS = Set.of(JsonToken.STRING, JsonToken.NUMBER);
@@ -108,7 +109,12 @@ public final class MessageHead {
     return part("roles");
   }
 
-  /** Returns the field {@code id} or {@code noteId} of the message's data. */
+  /** Empty unless the script of a page has sent the message. */
+  Optional<Mark> mark() {
+    return part("cluster").flatMap(Mark::parse);
+  }
+
+  /** Returns the field {@code id}, {@code noteId} or {@code known} of the message's data. */
   Optional<String> data(String name) {
     return part(DATA + "." + name);
   }

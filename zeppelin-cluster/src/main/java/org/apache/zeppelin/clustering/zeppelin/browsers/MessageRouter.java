@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,8 @@ public final class MessageRouter {
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
   private final PostponedSaves postponed;
+  private final PageLinks links;
+  private final PageTurns turns;
   private final MessageAudit audit;
   private final Consumer<NotebookSocket> opened;
   private final Function<Set<String>, Optional<String>> lateList;
@@ -65,7 +69,7 @@ public final class MessageRouter {
       Subscriptions subscriptions,
       RequestSaves saves,
       PostponedSaves postponed,
-      MessageAudit audit,
+      PageLinks links, PageTurns turns, MessageAudit audit,
       Consumer<NotebookSocket> opened,
       Function<Set<String>, Optional<String>> lateList) {
     this.lateList = lateList;
@@ -77,6 +81,8 @@ public final class MessageRouter {
     this.subscriptions = subscriptions;
     this.saves = saves;
     this.postponed = postponed;
+    this.links = links;
+    this.turns = turns;
     this.audit = audit;
     this.opened = opened;
   }
@@ -91,8 +97,13 @@ public final class MessageRouter {
     if (socket == null) {
       return Optional.of(text);
     }
+    if (links.greets(socket, text)) {
+      return Optional.empty();
+    }
     Optional<String> own = admitted(receiver, socket, text);
     if (own.isEmpty()) {
+      requests.handled();
+      turns.discard();
       audit.discard();
       saves.discard();
       browsers.handled(requests, socket);
@@ -110,11 +121,18 @@ public final class MessageRouter {
                 + JsonDepth.MAX
                 + " levels");
       }
+      if (Operation.of(head.operation()).filter(Operation::opensNote).isPresent()) {
+        links.opens(socket, head.mark().isPresent(), head.data("known").orElse(""));
+      }
+      if (!turns.begin(head.mark(), head.operation(), out -> ZeppelinBrowser.send(socket, out))) {
+        return Optional.empty();
+      }
       Optional<TicketContainer.Entry> sender =
           browsers.isRemote(socket) ? passedOn(head) : tickets.apply(head);
       if (sender.isEmpty()) {
         audit.notLoggedIn(
             head.operation(), head.principal().orElse(null), head.data("noteId").orElse(null));
+        turns.refused("Your login has ended");
         // Zeppelin refuses and logs the message itself.
         return Optional.of(BrowserMessage.withoutTicket(text, head));
       }
@@ -129,7 +147,6 @@ public final class MessageRouter {
       }
       return admit(message);
     } catch (IOException | RuntimeException e) {
-      requests.handled();
       audit.end(e instanceof NotPermittedException ? Outcome.REFUSED : Outcome.FAILED);
       refuse(socket, e);
       return Optional.empty();
@@ -181,15 +198,19 @@ public final class MessageRouter {
     }
     if (noteId == null) {
       // Zeppelin reports the missing note.
-      return Optional.of(message.forZeppelin());
+      return hasTurn(message, routing, null) ? Optional.of(message.forZeppelin()) : Optional.empty();
     }
     try {
       String admitted = gate.admit(operation, noteId, message.sender, message.forZeppelin());
+      if (!hasTurn(message, routing, noteId)) {
+        return Optional.empty();
+      }
       saves.begin(noteId, operation.change());
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
-      if (operation.name().equals("RUN_PARAGRAPH")) {
+      // The script repeats a run that the saved note does not record.
+      if (operation.name().equals("RUN_PARAGRAPH") && !turns.isMarked()) {
         // All pages then show the text.
         postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
       }
@@ -198,6 +219,10 @@ public final class MessageRouter {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
       throw e;
     }
+  }
+
+  private boolean hasTurn(Incoming message, Routing routing, String noteId) throws IOException {
+    return turns.admit(noteId, message.sender.getPrincipal(), message.head.data("id"), routing == Routing.VIEWED);
   }
 
   private static List<String> folders(Operation operation, String text) throws IOException {
@@ -247,11 +272,14 @@ public final class MessageRouter {
     }
   }
 
-  private static void refuse(NotebookSocket socket, Exception reason) {
+  private void refuse(NotebookSocket socket, Exception reason) {
     String sentence = reason.getMessage() == null ? reason.toString() : reason.getMessage();
     if (reason instanceof NotPermittedException) {
       LOGGER.info("Message refused browser={} reason={}", socket, sentence);
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
+      turns.refused(sentence);
+    } else if (turns.failed(sentence)) {
+      LOGGER.info("Message not handled, the page keeps it browser={} reason={}", socket, sentence);
     } else {
       LOGGER.warn("Message not handled browser={}", socket, reason);
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
@@ -260,6 +288,15 @@ public final class MessageRouter {
 
   /** Called when Zeppelin has handled the message that {@link #received} returned. */
   public void handled(NotebookSocket socket, String text) {
+    try {
+      complete(socket, text);
+      turns.end();
+    } finally {
+      turns.discard();
+    }
+  }
+
+  private void complete(NotebookSocket socket, String text) {
     postponed.forbid();
     try {
       save(socket);
@@ -292,10 +329,11 @@ public final class MessageRouter {
       // Zeppelin has reported the failure, and another attempt would take as long.
       saves.discard();
       audit.outcome(Outcome.UNKNOWN);
+      turns.failed("The note cannot be saved");
       return;
     }
     try {
-      saves.complete(author(socket));
+      saves.complete(turns.executed().orElse(author(socket)));
     } catch (IOException e) {
       // The save is repeated later.
       audit.outcome(Outcome.UNKNOWN);

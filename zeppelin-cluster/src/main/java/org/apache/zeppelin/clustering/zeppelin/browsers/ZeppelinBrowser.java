@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +26,7 @@ final class ZeppelinBrowser implements LocalBrowser {
   private final NotebookSocket socket;
   private final Function<MessageHead, Optional<TicketContainer.Entry>> tickets;
   private final Subscriptions subscriptions;
+  private final PageLinks links;
   private volatile MessageHead shown = MessageHead.of("");
 
   /**
@@ -33,11 +36,12 @@ final class ZeppelinBrowser implements LocalBrowser {
       NotebookServer server,
       NotebookSocket socket,
       Function<MessageHead, Optional<TicketContainer.Entry>> tickets,
-      Subscriptions subscriptions) {
+      Subscriptions subscriptions, PageLinks links) {
     this.server = server;
     this.socket = socket;
     this.tickets = tickets;
     this.subscriptions = subscriptions;
+    this.links = links;
   }
 
   /** Stores the browser's latest message. Its ticket is used for requests in the user's name. */
@@ -52,7 +56,7 @@ final class ZeppelinBrowser implements LocalBrowser {
 
   @Override
   public boolean isForUser(String text) {
-    return BrowserMessage.isForUser(text);
+    return Mark.isReceipt(text) || BrowserMessage.isForUser(text);
   }
 
   static void send(NotebookSocket socket, String text) {
@@ -87,7 +91,9 @@ final class ZeppelinBrowser implements LocalBrowser {
     if (tickets.apply(MessageHead.of(text)).isEmpty()) {
       return false;
     }
-    server.onMessage(socket, text);
+    if (!links.reopens(socket)) {
+ server.onMessage(socket, text);
+}
     return true;
   }
 

@@ -74,6 +74,7 @@ public final class ClusterSettings {
   private final MetadataSettings metadata;
   private final PlacementSettings placement;
   private final WarmSettings warm;
+  private final boolean pageFailover;
   private final IdleSettings idle;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
@@ -158,6 +159,7 @@ public final class ClusterSettings {
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
             reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000),
             reader.number("zeppelin.cluster.note.idle.max.bytes", 64 << 20, 0));
+    this.pageFailover = reader.flag("zeppelin.cluster.page.failover", true);
     this.maxNotes = reader.whole("zeppelin.cluster.notes.max", 150_000, 1);
     this.logins =
         new LoginSettings(
@@ -339,6 +341,11 @@ public final class ClusterSettings {
 
   public WarmSettings warm() {
     return warm;
+  }
+
+  /** Whether a script in Zeppelin's pages looks after their connection. */
+  public boolean pageFailover() {
+    return pageFailover;
   }
 
   public InterpreterSettings interpreters() {

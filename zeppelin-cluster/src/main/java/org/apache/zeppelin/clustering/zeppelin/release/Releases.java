@@ -64,7 +64,7 @@ public final class Releases {
     List<NamedMember> members = new ArrayList<>(release.namedMembers());
     members.addAll(
         List.of(
-            NoteConnections.TABLE,
+            NoteConnections.TABLE, Websockets.ALL, Websockets.session(release),
             JobQueue.QUEUE,
             UnlistedGroups.NEW,
             IndexWrites.ID,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -41,7 +42,7 @@ public class BrowsersTest {
           head -> Optional.empty(),
           () -> Optional.of(server),
           subscriptions,
-          () -> notice,
+          () -> notice, mock(PageLinks.class),
           mock(MessageAudit.class));
 
   /** Jetty reports the end of a connection on another thread than the last message. */

@@ -23,12 +23,23 @@ public class MenuEntryTest {
   public void zeppelinInsertsTheScriptAfterTheTextOfTheAdministrator() {
     System.setProperty(ADDON, "<p>Acme, Inc.</p>");
     ZeppelinConfiguration configuration = ZeppelinConfiguration.create();
-    MenuEntry.add(configuration);
+    MenuEntry.add(configuration, true);
     String addon = configuration.getHtmlBodyAddon();
     assertTrue(addon, addon.startsWith("<p>Acme, Inc.</p><script>"));
     assertTrue(addon, addon.endsWith("})();</script>"));
     assertTrue(addon, addon.contains("api/cluster/console/"));
     // A comment to the end of the line would end the script.
     assertFalse(addon, addon.contains("//") || addon.contains("\n"));
+    assertTrue(addon, addon.contains("WebSocket"));
+    // Zeppelin does not send the page as UTF-8.
+    assertTrue(addon, addon.chars().allMatch(c -> c < 128));
+  }
+
+  @Test
+  public void withoutFailoverThePageKeepsItsWebsocket() {
+    ZeppelinConfiguration configuration = ZeppelinConfiguration.create();
+    MenuEntry.add(configuration, false);
+    assertTrue(configuration.getHtmlBodyAddon().contains("api/cluster/console/"));
+    assertFalse(configuration.getHtmlBodyAddon().contains("WebSocket"));
   }
 }

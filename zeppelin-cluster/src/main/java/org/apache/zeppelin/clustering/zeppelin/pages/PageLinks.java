@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.pages;
+
+import org.slf4j.Logger;
+import java.util.regex.Pattern;
+import org.apache.zeppelin.socket.NotebookSocket;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import java.util.Map;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ScheduledExecutorService;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import com.google.common.collect.MapMaker;
+
+/**
+ * Shows pages and load balancers that this server lives, and sends pages away while it is not ready.
+ * The server speaks first, because a connection handles no message while an earlier one takes long.
+ *
+ * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call. No lock
+ * is held while a message is sent, because Zeppelin sends under locks of its own.
+ */
+@TouchesZeppelin("keep the connections of browsers alive")
+public final class PageLinks implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PageLinks.class);
+
+  private static final String HELLO = "zeppelin-cluster page 1";
+  private static final String REOPEN = "{\"op\":\"CLUSTER_REOPEN\"}";
+  private static final Pattern NOTE = Pattern.compile("\\{\\s*\"op\":\\s*\"NOTE\"");
+
+  /** A page sees nothing of a message until it is complete, so long ones are sent in parts. */
+  static final int PART_CHARS = 16_384;
+
+  /** A client without the script gets heartbeats so long after its last message. */
+  private static final int SILENT_SECONDS = 300;
+
+  private final Supplier<State> state;
+  private final Supplier<List<NotebookSocket>> connected;
+  private final Pong pong;
+  private final Map<NotebookSocket, Link> links = new MapMaker().weakKeys().makeMap();
+  private final AtomicLong longMessages = new AtomicLong();
+  private final ThreadFlag sending = new ThreadFlag();
+
+  /** Its own thread: all other timers can wait for the disk or for a majority. */
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-page-heartbeats");
+
+  private final ExecutorService pongs = DaemonThreads.cached("cluster-pongs");
+
+  /** What a heartbeat says about this server. */
+  public enum State {
+    READY,
+    /** It works, but pages should use another server. */
+    LEAVING,
+    /** It cannot save. */
+    CUT
+  }
+
+  /** Sends a frame that websocket libraries ignore. Blocks while the client does not read. */
+  @FunctionalInterface
+  public interface Pong {
+    void send(NotebookSocket socket) throws IOException;
+  }
+
+  private static final class Link {
+    private final AtomicInteger silentSeconds = new AtomicInteger();
+    private final AtomicBoolean ponging = new AtomicBoolean();
+    private final AtomicBoolean toldToReopen = new AtomicBoolean();
+    private volatile boolean scripted;
+
+    /** False after the script has stepped aside. */
+    private volatile boolean opensItself;
+
+    private volatile String known = "";
+    private volatile boolean noteFollows;
+  }
+
+  /**
+   * @param state must not block
+   * @param connected all websockets of this server
+   */
+  public PageLinks(Supplier<State> state, Supplier<List<NotebookSocket>> connected, Pong pong) {
+    this.state = state;
+    this.connected = connected;
+    this.pong = pong;
+  }
+
+  public void start() {
+    DaemonThreads.repeat(timer, this::beat, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Sends the next heartbeats at once. Does not block. */
+  public void stateChanged() {
+    DaemonThreads.offer(timer, this::beat);
+  }
+
+  void beat() {
+    String heartbeat = heartbeat();
+    for (NotebookSocket socket : connected.get()) {
+      Link link = link(socket);
+      if (link.scripted) {
+        send(socket, heartbeat);
+      } else if (link.silentSeconds.incrementAndGet() < SILENT_SECONDS
+          && !link.ponging.getAndSet(true)) {
+        DaemonThreads.offer(pongs, () -> pong(socket, link));
+      }
+    }
+  }
+
+  private String heartbeat() {
+    return "!" + state.get().name().toLowerCase(Locale.ROOT);
+  }
+
+  private void pong(NotebookSocket socket, Link link) {
+    try {
+      pong.send(socket);
+    } catch (IOException e) {
+      LOGGER.debug("Heartbeat not sent browser={}", socket, e);
+    } finally {
+      link.ponging.set(false);
+    }
+  }
+
+  private Link link(NotebookSocket socket) {
+    return links.computeIfAbsent(socket, any -> new Link());
+  }
+
+  /** Call this with each message. Returns true if it is the greeting of the script. */
+  public boolean greets(NotebookSocket socket, String text) {
+    Link link = link(socket);
+    link.silentSeconds.set(0);
+    boolean hello = HELLO.equals(text);
+    if (hello) {
+      link.scripted = true;
+      link.opensItself = true;
+      send(socket, heartbeat());
+    }
+    return hello;
+  }
+
+  /**
+   * Call this with each message that opens a note.
+   *
+   * @param known the digests of the texts that the page has
+   */
+  public void opens(NotebookSocket socket, boolean marked, String known) {
+    Link link = link(socket);
+    link.opensItself = link.scripted && marked;
+    link.known = link.opensItself ? known : "";
+    link.toldToReopen.set(false);
+  }
+
+  /** True if the page keeps its unsaved changes, and tells its user about them. */
+  public boolean looksAfterItself(NotebookSocket socket) {
+    return link(socket).opensItself;
+  }
+
+  /** Asks the page to open its note again. Returns false if the caller must do that for it. */
+  public boolean reopens(NotebookSocket socket) {
+    Link link = link(socket);
+    if (link.opensItself && !link.toldToReopen.getAndSet(true)) {
+      send(socket, REOPEN);
+    }
+    return link.opensItself;
+  }
+
+  /** True while the calling thread sends a message of this class, which nothing may hold back. */
+  public boolean isSending() {
+    return sending.isSet();
+  }
+
+  /** Call this before each message to a browser. Returns true if it was sent in another form. */
+  public boolean rewrites(NotebookSocket socket, String text) {
+    Link link = links.get(socket);
+    if (link == null || !link.scripted) {
+      return false;
+    }
+    if (Mark.announcesNote(text)) {
+      link.noteFollows = true;
+    } else if (link.noteFollows && NOTE.matcher(text).lookingAt()) {
+      link.noteFollows = false;
+      if (!link.known.isEmpty()) {
+        sendInParts(socket, KnownTexts.leaveOut(text, link.known));
+        return true;
+      }
+    }
+    if (text.length() > PART_CHARS) {
+      sendInParts(socket, text);
+    }
+    return text.length() > PART_CHARS;
+  }
+
+  private void sendInParts(NotebookSocket socket, String text) {
+    long id = longMessages.incrementAndGet();
+    int from = 0;
+    while (from < text.length()) {
+      int to = Math.min(text.length(), from + PART_CHARS);
+      if (to < text.length() && Character.isLowSurrogate(text.charAt(to))) {
+        to--;
+      }
+      send(socket, (to < text.length() ? "+" : ".") + id + " " + text.substring(from, to));
+      from = to;
+    }
+  }
+
+  private void send(NotebookSocket socket, String text) {
+    try {
+      sending.run(() -> socket.send(text));
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Message not sent browser={}", socket, e);
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    pongs.shutdownNow();
+  }
+}

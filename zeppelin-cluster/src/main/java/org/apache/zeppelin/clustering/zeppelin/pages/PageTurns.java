@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.pages;
+
+import org.apache.zeppelin.notebook.Note;
+import java.util.Objects;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import java.util.function.Consumer;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import java.nio.charset.StandardCharsets;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import java.util.Optional;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.common.collect.MapMaker;
+import com.google.common.hash.Hashing;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark.Outcome;
+
+/**
+ * Accompanies a {@linkplain Mark marked} message while a server handles it, and sends its receipts.
+ *
+ * <p>One thread handles a message. It calls {@link #begin}, on the owner of the note {@link #admit},
+ * and finally one of the methods that end the turn. Without a turn, all methods do nothing.
+ */
+@TouchesZeppelin("execute each change of a page once")
+public final class PageTurns {
+  /** The key of {@link PageLedger#text} in the map {@code info} of a note. */
+  static final String RECEIPTS = "clusterReceipts";
+
+  /** A request that hangs, as in an interpreter, delays the other pages of its note so long. */
+  private static final long TURN_MILLIS = 1_000;
+
+  private final Notes notes;
+  private final NoteOwners owners;
+  private final DelayedSaves saves;
+  private final BooleanSupplier hasSession;
+  private final ThreadLocal<Turn> turns = new ThreadLocal<>();
+
+  /** By identity: a note that is read again has no rounds. */
+  private final Map<Note, Desk> desks = new MapMaker().weakKeys().makeMap();
+
+  /** The notes that this server owns. */
+  @FunctionalInterface
+  public interface Notes {
+    /** Returns empty if the note is damaged or was removed. */
+    Optional<Note> inMemory(String noteId) throws IOException;
+  }
+
+  private static final class Desk {
+    private final PageLedger ledger;
+
+    /** Pages take turns, so that all of them receive the changes in the order of execution. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private Desk(Note note) {
+      ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
+    }
+  }
+
+  private static final class Turn {
+    private final Mark mark;
+    private final String operation;
+    private final Consumer<String> out;
+    private boolean objected;
+
+    // Null until the message is admitted to a note.
+    private Note note;
+    private Desk desk;
+    private String page;
+    private Paragraph paragraph;
+
+    private boolean changes;
+    private boolean saved;
+    private long previous;
+
+    private Turn(Mark mark, String operation, Consumer<String> out) {
+      this.mark = mark;
+      this.operation = operation;
+      this.out = out;
+    }
+
+    private void tell(Outcome outcome, Map<String, ?> details) {
+      out.accept(mark.receipt(outcome, details));
+    }
+
+    /** The text of the paragraph for a receipt, if it does not have this digest. */
+    private Map<String, String> textUnless(Optional<String> digest) {
+      String text = paragraph == null ? null : Objects.toString(paragraph.getText(), "");
+      return text == null || digest.isEmpty() || digest.get().equals(TextDigest.of(text))
+          ? Map.of()
+          : Map.of("text", text);
+    }
+  }
+
+  public PageTurns(Notes notes, NoteOwners owners, DelayedSaves saves, BooleanSupplier hasSession) {
+    this.notes = notes;
+    this.owners = owners;
+    this.saves = saves;
+    this.hasSession = hasSession;
+  }
+
+  /**
+   * @param out sends a message to the page
+   * @return false if the turn has ended, and the message must not be handled
+   */
+  public boolean begin(Optional<Mark> mark, String operation, Consumer<String> out) {
+    discard();
+    mark.ifPresent(present -> turns.set(new Turn(present, operation, out)));
+    return hasSession.getAsBoolean()
+        || !end(Outcome.AGAIN, "The server has no connection to the cluster");
+  }
+
+  public boolean isMarked() {
+    return turns.get() != null;
+  }
+
+  /**
+   * Call this on the owner, after the user's right was checked.
+   *
+   * @param noteId null if the connection has no note
+   * @param viewed whether the message means the note that its connection has opened
+   * @return false if the turn has ended, and the message must not be handled
+   */
+  public boolean admit(String noteId, String user, Optional<String> paragraphId, boolean viewed)
+      throws IOException {
+    Turn turn = turns.get();
+    if (turn == null || (turn.mark.kind == Mark.Kind.OTHER && (!viewed || turn.mark.round == 0))) {
+      return true;
+    }
+    Mark mark = turn.mark;
+    turn.note = noteId == null ? null : notes.inMemory(noteId).orElse(null);
+    if (turn.note == null) {
+      // Zeppelin answers an opening with the reason.
+      return mark.kind == Mark.Kind.OPEN || again();
+    }
+    turn.desk = desks.computeIfAbsent(turn.note, Desk::new);
+    // Readers see the saved numbers, and must not be able to speak for another page.
+    turn.page =
+        Hashing.sha256()
+            .hashString(mark.page + " " + user, StandardCharsets.UTF_8)
+            .toString()
+            .substring(0, 12);
+    if (mark.kind == Mark.Kind.OTHER) {
+      return turn.desk.ledger.isOpen(turn.page, mark.round) || again();
+    }
+    Uninterruptibles.tryLockUninterruptibly(turn.desk.lock, TURN_MILLIS, TimeUnit.MILLISECONDS);
+    turn.paragraph = paragraphId.map(turn.note::getParagraph).orElse(null);
+    return mark.kind == Mark.Kind.OPEN ? open(turn) : change(turn);
+  }
+
+  private boolean open(Turn turn) throws IOException {
+    if (!turn.desk.ledger.open(turn.page, turn.mark.round)) {
+      return again();
+    }
+    long last = turn.desk.ledger.last(turn.page);
+    if (last > 0) {
+      // The page forgets the changes up to this number.
+      save(turn.note);
+    }
+    turn.tell(Outcome.OPENING, Map.of("saved", last));
+    return true;
+  }
+
+  private boolean change(Turn turn) throws IOException {
+    turn.changes = turn.desk.ledger.begin(turn.page, turn.mark.round, turn.mark.number);
+    if (!turn.changes) {
+      return again();
+    }
+    turn.previous = turn.desk.ledger.last(turn.page);
+    Map<String, String> other = turn.textUnless(turn.mark.before);
+    if (!other.isEmpty()) {
+      turn.tell(Outcome.STALE, other);
+      discard();
+      return false;
+    }
+    if (turn.operation.equals("RUN_ALL_PARAGRAPHS")) {
+      // The run begins on another thread, or keeps this one until its end.
+      turn.desk.ledger.record(turn.page, turn.mark.number);
+      saves.changed(turn.note.getId());
+      save(turn.note);
+      executed();
+      end();
+    }
+    return true;
+  }
+
+  private void save(Note note) throws IOException {
+    saves.flush(note.getId());
+    if (isLost(note)) {
+      throw new IOException("The note is moving to another server");
+    }
+  }
+
+  private boolean isLost(Note note) {
+    return note.isRemoved() || !owners.owns(note.getId());
+  }
+
+  private boolean again() {
+    end(Outcome.AGAIN, "");
+    return false;
+  }
+
+  /**
+   * Call this before each save of a note, on any thread.
+   *
+   * @return must be run if the save has succeeded
+   */
+  public Runnable saveBegins(Note note) {
+    Turn turn = turns.get();
+    Desk desk = desks.get(note);
+    boolean own = turn != null && turn.changes && turn.desk == desk;
+    if (own) {
+      desk.ledger.record(turn.page, turn.mark.number);
+    }
+    if (desk != null) {
+      synchronized (desk) {
+        String text = desk.ledger.text();
+        if (!text.isEmpty()) {
+          note.getInfo().put(RECEIPTS, text);
+        }
+      }
+    }
+    return own ? () -> turn.saved = true : () -> {};
+  }
+
+  /** Call this with each message that Zeppelin creates. */
+  public void answered(String operation) {
+    Turn turn = turns.get();
+    if (turn != null && (operation.equals("ERROR_INFO") || operation.equals("AUTH_INFO"))) {
+      turn.objected = true;
+    }
+  }
+
+  /**
+   * Call this when Zeppelin has handled the message, before its changes are saved.
+   *
+   * @return reports a save that fails later; empty without a turn
+   */
+  public Optional<Consumer<String>> executed() {
+    Turn turn = turns.get();
+    if (turn == null || !turn.changes) {
+      return Optional.empty();
+    }
+    if (turn.objected && !turn.saved) {
+      // The save at the end of the request must not record a change that Zeppelin has refused.
+      turn.changes = false;
+      turn.desk.ledger.end(turn.page);
+    } else {
+      turn.desk.ledger.record(turn.page, turn.mark.number);
+    }
+    return Optional.of(sentence -> turn.tell(Outcome.FAILED, Map.of("reason", sentence)));
+  }
+
+  /** Ends the turn of a message that Zeppelin has handled. */
+  public void end() {
+    Turn turn = turns.get();
+    if (turn == null) {
+      return;
+    }
+    if (turn.objected && !turn.changes) {
+      refused("");
+      return;
+    }
+    turn.tell(Outcome.DONE, turn.textUnless(turn.mark.after));
+    if (turn.changes) {
+      saves.whenSaved(
+          turn.note.getId(),
+          kept -> turn.tell(kept && !isLost(turn.note) ? Outcome.SAVED : Outcome.FAILED, Map.of()));
+    }
+    discard();
+  }
+
+  /**
+   * Ends the turn of a message that was refused. A server without a majority denies everything, so
+   * its refusal is not final.
+   */
+  public void refused(String reason) {
+    Turn turn = turns.get();
+    boolean certain =
+        hasSession.getAsBoolean() && (turn == null || turn.note == null || !isLost(turn.note));
+    end(certain ? Outcome.REFUSED : Outcome.FAILED, reason);
+  }
+
+  /**
+   * Ends the turn of a message that could not be forwarded, executed or saved.
+   *
+   * @return false without a turn; the caller must then tell the user
+   */
+  public boolean failed(String reason) {
+    Turn turn = turns.get();
+    if (turn != null && turn.changes) {
+      // The next round saves what is in memory, before it reports the number.
+      saves.changed(turn.note.getId());
+      if (turn.operation.startsWith("RUN_") && !turn.saved) {
+        // A run begins only after its save.
+        turn.desk.ledger.record(turn.page, turn.previous);
+        return end(Outcome.AGAIN, reason);
+      }
+    }
+    return end(Outcome.FAILED, reason);
+  }
+
+  private boolean end(Outcome outcome, String reason) {
+    Turn turn = turns.get();
+    if (turn != null) {
+      turn.tell(outcome, Map.of("reason", reason));
+      discard();
+    }
+    return turn != null;
+  }
+
+  /** Ends the turn without a receipt, as after the message was forwarded. */
+  public void discard() {
+    Turn turn = turns.get();
+    turns.remove();
+    if (turn != null && turn.changes) {
+      turn.desk.ledger.end(turn.page);
+    }
+    if (turn != null && turn.desk != null && turn.desk.lock.isHeldByCurrentThread()) {
+      turn.desk.lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,494 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Delivers each message of a page once, across connections and owners. Has no clock, socket or DOM.
+ * docs/design/pages.md describes the protocol. */
+
+import {Edits} from './edits.js';
+import {fillIn, longTexts} from './note.js';
+
+/**
+ * @import {Page, Request} from './edits.js'
+ * @import {Message} from './note.js'
+ * @typedef {{outcome: string, number: number, saved?: number, text?: string, reason?: string}} Receipt
+ */
+
+/** These decide which messages the server sends afterwards. */
+const VIEWS = new Set(['GET_NOTE', 'RELOAD_NOTE', 'GET_HOME_NOTE', 'LIST_NOTE_JOBS']);
+
+/** A repetition of these does no harm. */
+const READS = /^(LIST_|GET_|ANGULAR_|NOTE_REVISION|UNSUBSCRIBE_|CONVERT_|RELOAD_|COMPLETION|EDITOR_SETTING)/;
+
+/** The open note records these. All other operations are commands, which are never repeated. */
+const CHANGES = /PARAGRAPH|_NOTE_FORMS|^NOTE_UPDATE|PERSONALIZED_MODE|SAVE_INTERPRETER_BINDINGS|CHECKPOINT_NOTE/;
+
+const PARTS_OF_NOTE = new Set(['PARAGRAPH', 'PATCH_PARAGRAPH', 'PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED',
+  'PARAGRAPH_MOVED', 'NOTE_UPDATED', 'NOTE_RUNNING_STATUS', 'SAVE_NOTE_FORMS']);
+
+/** After this time, a run or a removal would surprise the user. Text is saved at any age. */
+const MAX_AGE_MILLIS = 600000;
+const MAX_ATTEMPTS = 5;
+
+/* In ticks of 250 ms. */
+const ANSWER_TICKS = 40;
+const MAX_PAUSE_TICKS = 8;
+
+export class Exchange {
+  /**
+   * @param {string} id random, for each page
+   * @param {Page} page
+   * @param {(message: Message & {cluster?: string}) => void} send
+   * @param {() => number} now in milliseconds
+   */
+  constructor(id, page, send, now) {
+    this.id = id;
+    this.page = page;
+    this.send = send;
+    this.now = now;
+    /** @type {'offline' | 'pausing' | 'opening' | 'open'} */
+    this.phase = 'offline';
+    /** @type {Request[]} */
+    this.requests = [];
+    /** @type {Omit<Message, 'op'> | undefined} */
+    this.login = undefined;
+    /** @type {Message | undefined} the last one of VIEWS */
+    this.view = undefined;
+    /** The page waits for the answer to `view`. */
+    this.asked = false;
+    /** @type {Edits | undefined} */
+    this.edits = undefined;
+    /** @type {Map<string, string>} */
+    this.known = new Map();
+    /** @type {{receipt: Receipt, overtaking: Message[]} | undefined} the next NOTE belongs to it */
+    this.announced = undefined;
+    /** @type {Message[]} errors that wait for the outcome of their request */
+    this.errors = [];
+    /** @type {string[]} */
+    this.lastErrors = [];
+    this.patches = false;
+    this.number = 0;
+    /** The number of the last opening. The owner refuses the changes of other rounds. */
+    this.round = 0;
+    this.roundAnswered = true;
+    /** The number of a PING that tests the connection for a command; -1 once it is answered. */
+    this.probe = 0;
+    this.ticks = 0;
+    this.patience = ANSWER_TICKS;
+    this.failures = 0;
+    this.unannounced = 0;
+    /** Why the server cannot execute requests. */
+    this.reason = '';
+  }
+
+  /** @returns {string | undefined} */
+  noteId() {
+    return this.view?.data?.id;
+  }
+
+  /** The changes and commands that can still be lost. */
+  unsaved() {
+    return this.requests.filter(({kind}) => kind === 'change' || kind === 'command');
+  }
+
+  /** @param {Message} message */
+  fromPage(message) {
+    const {op, data, principal, ticket, roles} = message;
+    if (this.login && this.login.ticket !== ticket) {
+      this.logOut();
+    }
+    this.login = {principal, ticket, roles};
+    if (op === 'PING') {
+      this.send(message);
+      return;
+    }
+    const {edits} = this;
+    if (edits && op === 'NOTE_REVISION') {
+      edits.hidden = true;
+    }
+    if (edits && !edits.hidden && CHANGES.test(op) && this.concerns(op, data)) {
+      edits.fromPage(message, this.now());
+    } else {
+      const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
+      this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now()});
+    }
+    this.proceed();
+  }
+
+  /**
+   * Whether a change is about the open note. The list of notes can also change others.
+   * @param {string} op
+   * @param {any} data
+   */
+  concerns(op, data) {
+    const named = /^NOTE_|_MODE$|_ALL_OUTPUT$/.test(op) ? data?.id : data?.noteId;
+    return data !== undefined && (named === undefined || named === this.noteId());
+  }
+
+  /** Sends what may be sent. A change waits for the outcome of the one before it. */
+  proceed() {
+    for (;;) {
+      const next = this.requests.find(({state}) => state === 'new');
+      const earlier = this.unsaved().filter(({state}) => state !== 'new');
+      if (next?.kind === 'view' && earlier.length === 0) {
+        this.turnTo(next);
+      } else if (!next || next.kind === 'view' || this.phase !== 'open'
+          || (next.kind !== 'read' && earlier.some(({state}) => state === 'sent'))) {
+        return;
+      } else if (next.kind === 'command' && this.probe >= 0) {
+        this.probe ||= this.transmit({op: 'PING'}, 'other');
+        return;
+      } else if (this.stillWanted(next)) {
+        this.submit(next);
+      }
+    }
+  }
+
+  /** @param {Request} request */
+  turnTo(request) {
+    this.requests.splice(0, this.requests.indexOf(request) + 1);
+    this.view = request.message;
+    this.asked = true;
+    this.failures = 0;
+    if (this.edits?.note.id !== this.noteId()) {
+      this.edits = undefined;
+    }
+    this.open();
+  }
+
+  /** @param {Request} request */
+  stillWanted(request) {
+    const {message, edit, since} = request;
+    const old = since !== undefined && this.now() - since > MAX_AGE_MILLIS;
+    let reason;
+    if (request.attempts >= MAX_ATTEMPTS) {
+      this.abandon([request], this.reason || 'The connection broke at each attempt. The request may be too large');
+      return false;
+    } else if (old && request.kind !== 'read' && (!edit || message.op === 'RUN_PARAGRAPH')) {
+      reason = 'It has waited for more than ten minutes';
+    } else if (request.kind === 'change' && this.edits?.runsOtherCode(request)) {
+      reason = 'Somebody else has changed the code meanwhile';
+    } else {
+      return true;
+    }
+    if (edit) {
+      request.message = {op: 'COMMIT_PARAGRAPH', data: {...message.data, noteId: this.noteId()}};
+      this.page.tell(`Your paragraph was not run. ${reason}.`);
+    } else {
+      this.abandon([request], reason);
+    }
+    return edit !== undefined;
+  }
+
+  /** @param {Request} request */
+  submit(request) {
+    const change = request.kind === 'change' && this.edits?.prepare(request, this.patches);
+    const {message, digests} = change || {message: request.message, digests: []};
+    /* The page drops the answer to a message of its own once it has sent a later one. */
+    const msgId = request.late ? undefined : message.msgId;
+    request.state = 'sent';
+    request.attempts++;
+    request.number = this.transmit({...message, msgId}, change ? 'change' : 'other', digests);
+    this.probe = 0;
+  }
+
+  /**
+   * @param {Message} message
+   * @param {'open' | 'change' | 'other'} kind
+   * @param {string[]} digests
+   */
+  transmit(message, kind, digests = []) {
+    const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...digests];
+    this.send({...message, ...this.login, cluster: mark.join(' ')});
+    return this.number;
+  }
+
+  /** Begins a round: opens the view again, and learns which changes the note contains. */
+  open() {
+    if (this.phase === 'offline') {
+      return;
+    }
+    if (!this.login) {
+      this.phase = 'open';
+      return;
+    }
+    this.phase = 'opening';
+    this.round = this.number + 1;
+    this.roundAnswered = false;
+    this.ticks = 0;
+    this.probe = 0;
+    const id = this.noteId();
+    if (this.view && id) {
+      this.known = longTexts(this.edits?.note);
+      const known = [...this.known.keys()].join(' ');
+      this.transmit({op: this.asked ? this.view.op : 'GET_NOTE', data: {id, known}}, 'open');
+    } else {
+      this.transmit(this.view ?? {op: 'PING'}, 'other');
+    }
+  }
+
+  /** The round has begun. What has no answer by now will get none. */
+  opened() {
+    for (const request of [...this.requests]) {
+      request.late = !this.asked;
+      if (request.state === 'sent' && request.kind === 'read') {
+        request.state = 'new';
+      } else if (request.state === 'sent') {
+        this.remove(request);
+        this.page.tell(`The server did not confirm ${this.describe(request)}. Check the result before you try again.`);
+      }
+    }
+    this.phase = 'open';
+    this.asked = false;
+    this.failures = 0;
+    this.patience = ANSWER_TICKS;
+  }
+
+  /** There is a new connection. */
+  connected() {
+    if (this.login && !this.requests.some(({message}) => message.op === 'LIST_NOTES')) {
+      this.requests.push({message: {op: 'LIST_NOTES'}, kind: 'read', state: 'new', number: 0, attempts: 0});
+    }
+    this.disconnected();
+    this.phase = 'pausing';
+    this.open();
+  }
+
+  disconnected() {
+    this.phase = 'offline';
+    this.announced = undefined;
+    this.errors = [];
+    this.reason = '';
+  }
+
+  /** @param {boolean} transferring whether a long message is on its way, which delays answers */
+  tick(transferring) {
+    const waits = this.phase !== 'open' || !this.roundAnswered || this.requests.length > 0;
+    this.ticks = waits && !transferring ? this.ticks + 1 : 0;
+    if (this.phase === 'pausing' && this.ticks >= Math.min(MAX_PAUSE_TICKS, this.failures)) {
+      this.open();
+    } else if (this.phase !== 'offline' && this.ticks >= this.patience) {
+      this.patience *= 2;
+      this.open();
+    }
+  }
+
+  /** @param {Message} message */
+  fromServer(message) {
+    const {op, data} = message;
+    this.patches ||= op === 'COLLABORATIVE_MODE_STATUS';
+    if (op === 'CLUSTER_RECEIPT') {
+      this.receive(data);
+    } else if (op === 'CLUSTER_REOPEN') {
+      this.open();
+    } else if (op === 'ERROR_INFO' || op === 'AUTH_INFO') {
+      this.errors.push(message);
+      if (this.roundAnswered && !this.requests.some(({kind, state}) => kind === 'change' && state === 'sent')) {
+        this.showErrors();
+      }
+    } else if (op === 'NOTE' && (this.noteId() || this.announced)) {
+      this.takeNote(message);
+    } else if (!this.noteId() || !PARTS_OF_NOTE.has(op)) {
+      this.page.show(message);
+    } else if (this.phase !== 'open') {
+      this.announced?.overtaking.push(message);
+    } else if (!this.edits?.fromOwner(message)) {
+      this.open();
+    }
+    this.proceed();
+  }
+
+  /** @param {Message} message */
+  takeNote(message) {
+    const {announced} = this;
+    const note = message.data?.note;
+    this.announced = undefined;
+    if (!note || note.id !== this.noteId()) {
+      return;
+    }
+    if (announced?.receipt.number === this.round) {
+      fillIn(note, this.known);
+      this.known = new Map();
+      if (this.edits) {
+        this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
+      } else {
+        this.edits = new Edits(note, this.page, this.requests);
+        this.edits.hidden = this.requests.some((each) => each.message.op === 'NOTE_REVISION');
+        this.page.show(message);
+      }
+      this.opened();
+      /* A run can end between the reading of the note and its sending. */
+      for (const {op, data} of announced.overtaking.filter((each) => each.op === 'PARAGRAPH')) {
+        const text = this.edits.paragraph(data.paragraph.id)?.text;
+        this.edits.fromOwner({op, data: {paragraph: {...data.paragraph, text}}});
+      }
+    } else if (!announced && this.phase === 'open') {
+      this.edits?.replace(note, undefined, true);
+    } else if (!announced && this.phase === 'opening') {
+      /* A former owner may have sent it, but only the present one answers each time. */
+      if (++this.unannounced > MAX_ATTEMPTS) {
+        throw new Error('The owner of the note has an older release of zeppelin-cluster');
+      }
+      this.open();
+    }
+  }
+
+  /** @param {Receipt} receipt */
+  receive(receipt) {
+    const {outcome, number} = receipt;
+    const request = this.requests.find((each) => each.number === number && each.state !== 'new');
+    this.ticks = 0;
+    this.unannounced = 0;
+    if (outcome === 'opening') {
+      this.announced = {receipt, overtaking: []};
+      return;
+    }
+    if (this.announced?.receipt.number === number) {
+      this.announced = undefined;
+    }
+    const interrupted = outcome === 'again' || outcome === 'failed';
+    if (outcome === 'failed') {
+      this.errors = [];
+    }
+    if (number === this.round) {
+      this.endOpening(receipt, interrupted);
+    } else if (number === this.probe && !interrupted) {
+      this.probe = -1;
+    } else if (request && (this.phase === 'open' || request.kind !== 'change' || outcome === 'again')) {
+      this.endRequest(request, receipt);
+    }
+    if (interrupted && number > this.round && this.phase === 'open') {
+      this.reason = receipt.reason ?? '';
+      this.phase = 'pausing';
+    }
+  }
+
+  /**
+   * @param {Receipt} receipt
+   * @param {boolean} interrupted
+   */
+  endOpening({outcome, reason = ''}, interrupted) {
+    const id = this.noteId();
+    this.roundAnswered = true;
+    this.failures += Number(outcome === 'failed');
+    if (interrupted && (this.edits || this.failures < MAX_ATTEMPTS)) {
+      this.reason = reason;
+      this.phase = 'pausing';
+      return;
+    }
+    if (interrupted) {
+      this.errors.push({op: 'ERROR_INFO', data: {info: reason}});
+    }
+    if (!this.asked) {
+      /* The server repeats its notices for each connection and each opening. */
+      this.errors = this.errors.filter(({data}) => !this.lastErrors.includes(data.info) && (!id || this.page.shows(id)));
+    }
+    if (this.phase === 'opening') {
+      if (id || interrupted) {
+        this.leaveNote(reason || 'The note was removed, or you may not open it any more');
+      }
+      this.opened();
+    }
+    this.showErrors();
+  }
+
+  /**
+   * @param {Request} request
+   * @param {Receipt} receipt
+   */
+  endRequest(request, {outcome, text, reason}) {
+    if (outcome === 'again' || outcome === 'stale') {
+      request.state = 'new';
+      /* A text that does not survive its transmission would be stale for ever. */
+      request.attempts -= Number(outcome === 'again' || text !== request.edit?.base);
+    } else if (outcome === 'failed') {
+      if (request.kind === 'command') {
+        this.remove(request);
+        this.page.show({op: 'ERROR_INFO', data: {info: reason}});
+      }
+    } else if (request.kind !== 'change') {
+      this.remove(request);
+    } else if (outcome === 'saved') {
+      this.remove(request);
+      this.reason = '';
+    } else if (outcome === 'done') {
+      request.state = 'done';
+    } else {
+      const why = reason || this.errors.at(-1)?.data.info || 'The server has refused it';
+      this.errors = request.since === undefined ? [] : this.errors;
+      this.abandon([request], why, this.errors.length > 0);
+    }
+    if (outcome === 'done' || outcome === 'stale') {
+      this.edits?.answered(request, text);
+    }
+    if (request.kind === 'change' && outcome !== 'saved') {
+      this.showErrors();
+    }
+  }
+
+  showErrors() {
+    for (const error of this.errors.splice(0)) {
+      this.lastErrors = [...this.lastErrors.slice(-15), error.data.info];
+      this.page.show(error);
+    }
+  }
+
+  /** @param {Request} request */
+  remove(request) {
+    this.requests.splice(this.requests.indexOf(request), 1);
+  }
+
+  /** @param {Request} request */
+  describe({message: {op}}) {
+    return `your request "${op.toLowerCase().replaceAll('_', ' ')}"`;
+  }
+
+  /**
+   * Gives up requests, and hands their texts to the user.
+   * @param {Request[]} requests
+   * @param {string} reason
+   * @param {boolean} explained whether Zeppelin shows the reason
+   */
+  abandon(requests, reason, explained = false) {
+    for (const request of requests) {
+      const {edit, message, since} = request;
+      this.remove(request);
+      const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
+      if (text) {
+        this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
+      } else if (!explained) {
+        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.`);
+      }
+    }
+    if (requests.some(({message}) => message.op.startsWith('RUN_'))) {
+      this.edits?.showAgain();
+    }
+  }
+
+  /** @param {string} reason */
+  leaveNote(reason) {
+    this.edits?.addDrafts();
+    this.abandon(this.requests.filter(({kind}) => kind === 'change'), reason);
+    this.view = undefined;
+    this.edits = undefined;
+  }
+
+  /** Nothing is sent in the name of the former login after this. */
+  logOut() {
+    this.leaveNote('Your login has ended');
+    this.requests.length = 0;
+    this.login = undefined;
+    this.round = 0;
+    this.roundAnswered = true;
+    this.open();
+  }
+
+  /**
+   * Ends the work of this object. The page talks to the server itself afterwards.
+   * @returns {Message[]} what the server needs for that
+   */
+  handOver() {
+    const view = this.view ? [this.view] : [];
+    this.leaveNote('This page must load the note again');
+    this.showErrors();
+    const open = this.requests.splice(0).filter(({kind, state}) => state === 'new' || kind === 'read');
+    return [...view, ...open.map(({message}) => message)].map((message) => ({...message, ...this.login}));
+  }
+}

@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gives Zeppelin's page a websocket that stays open while servers come and go. */
+
+import {Banner} from './banner.js';
+import {Editors} from './editors.js';
+import {Exchange} from './exchange.js';
+import {Link} from './link.js';
+
+const TICK_MILLIS = 250;
+
+/** The user is told of a delay after so many ticks. */
+const NOTICE_TICKS = 8;
+
+/* Taken before Angular wraps them, so that heartbeats and ticks cause no redraw. */
+const NativeSocket = WebSocket;
+const listen = EventTarget.prototype.addEventListener;
+
+const banner = new Banner();
+const editors = new Editors();
+
+/** @type {LastingSocket | undefined} */
+let lasting;
+
+class LastingSocket extends EventTarget {
+  /** @param {string} url */
+  constructor(url) {
+    super();
+    this.url = url;
+    /** @type {number} */
+    this.readyState = NativeSocket.CONNECTING;
+    this.bufferedAmount = 0;
+    /** @type {(() => void)[]} the page can send while it receives; steps never overlap */
+    this.steps = [];
+    this.delayTicks = 0;
+    /** @type {object | undefined} */
+    this.oldest = undefined;
+    for (const type of ['open', 'message', 'close', 'error']) {
+      /** @type {EventListener | null} */
+      let handler = null;
+      Object.defineProperty(this, `on${type}`, {
+        get: () => handler,
+        set: (next) => {
+          this.removeEventListener(type, handler);
+          handler = next;
+          this.addEventListener(type, handler);
+        },
+      });
+    }
+    this.exchange = new Exchange(
+      crypto.getRandomValues(new Uint32Array(3)).join('x'),
+      {
+        show: (message) => this.deliver(JSON.stringify(message)),
+        editor: (id) => editors.of(id),
+        shows: (noteId) => location.hash.includes(noteId),
+        keepFocus: () => editors.keepFocus(),
+        tell: (sentence, unsaved) => banner.tell(sentence, unsaved),
+      },
+      (message) => this.link.wire?.send(JSON.stringify(message)),
+      Date.now);
+    /** @type {Link} */
+    this.link = new Link((events) => {
+      const wire = new NativeSocket(url);
+      listen.call(wire, 'open', events.open);
+      listen.call(wire, 'message', (event) => events.message(/** @type {MessageEvent} */ (event).data));
+      listen.call(wire, 'close', events.close);
+      return wire;
+    }, {
+      connected: (older) => this.connected(older),
+      disconnected: () => this.step(() => this.exchange.disconnected(), () => this.closed(1006)),
+      message: (text) => this.step(() => this.exchange.fromServer(JSON.parse(text)), () => this.pass(text)),
+      mayMove: () => !this.exchange.unsaved().some(({kind, state}) => kind === 'command' && state === 'sent'),
+    });
+    this.link.connect();
+  }
+
+  /**
+   * @param {() => void} work
+   * @param {() => void} plain what happens instead once this script has stepped aside
+   */
+  step(work, plain = () => {}) {
+    const count = this.steps.push(() => {
+      try {
+        if (!this.link.passive) {
+          if (this.exchange.login && location.hash.startsWith('#/login')) {
+            this.exchange.logOut();
+          }
+          work();
+          return;
+        }
+      } catch (error) {
+        this.stepAside(error);
+      }
+      plain();
+    });
+    for (; count === 1 && this.steps.length > 0; this.steps.shift()) {
+      this.steps[0]();
+    }
+  }
+
+  /**
+   * Until its next connection, the page works as it does without this script.
+   * @param {unknown} reason
+   */
+  stepAside(reason) {
+    console.warn('zeppelin-cluster does not look after this connection:', reason);
+    this.link.rest();
+    banner.status('');
+    try {
+      this.exchange.handOver().forEach((message) => this.link.wire?.send(JSON.stringify(message)));
+    } catch (error) {
+      console.warn(error);
+      this.link.wire?.close();
+    }
+    if (!this.link.wire) {
+      this.closed(1006);
+    }
+  }
+
+  /** @param {boolean} older */
+  connected(older) {
+    this.step(() => older ? this.stepAside('the server has an older release') : this.exchange.connected());
+    if (this.readyState === NativeSocket.CONNECTING) {
+      this.readyState = NativeSocket.OPEN;
+      this.dispatchEvent(new Event('open'));
+    }
+  }
+
+  /** @param {string} data */
+  deliver(data) {
+    this.dispatchEvent(new MessageEvent('message', {data}));
+  }
+
+  /** @param {string} text */
+  pass(text) {
+    if (!text.startsWith('{"op":"CLUSTER_') && !text.includes('{"clusterKnown":')) {
+      this.deliver(text);
+    }
+  }
+
+  /** @param {string} text */
+  send(text) {
+    this.step(() => this.exchange.fromPage(JSON.parse(text)), () => this.link.wire?.send(text));
+  }
+
+  close() {
+    this.step(() => this.exchange.logOut());
+    this.link.rest();
+    this.link.wire?.close();
+    this.closed(1000);
+  }
+
+  /** @param {number} code */
+  closed(code) {
+    if (this.readyState !== NativeSocket.CLOSED) {
+      this.readyState = NativeSocket.CLOSED;
+      banner.status('');
+      setTimeout(() => this.dispatchEvent(new CloseEvent('close', {code, wasClean: code === 1000})));
+    }
+  }
+
+  tick() {
+    const {exchange, link} = this;
+    link.tick();
+    this.step(() => {
+      exchange.tick(link.transferring());
+      const oldest = exchange.requests.find(({kind}) => kind === 'change');
+      const reason = !link.wire ? 'No server can be reached'
+        : link.state === 'cut' ? 'The server cannot reach a majority of the cluster'
+          : exchange.phase === 'open' ? '' : exchange.reason;
+      this.delayTicks = reason || (oldest && oldest === this.oldest) ? this.delayTicks + 1 : 0;
+      this.oldest = oldest;
+      const advice = exchange.edits
+        ? 'Your changes are not saved yet. Keep this page open: it saves them as soon as it can.'
+        : 'Zeppelin is not available. This page keeps trying.';
+      banner.status(this.delayTicks < NOTICE_TICKS ? '' : advice + (reason && ` (${reason})`));
+    });
+  }
+
+  /** Whether closing the page would lose changes. */
+  holdsChanges() {
+    const troubled = this.exchange.phase !== 'open' || this.delayTicks > 2;
+    if (troubled) {
+      this.step(() => this.exchange.edits?.addDrafts());
+    }
+    return this.exchange.unsaved().some(({state}) => troubled || state === 'new');
+  }
+}
+
+/**
+ * The classic interface has a folder of its own. Other websockets belong to the output of paragraphs.
+ * @param {URL} url
+ */
+function isZeppelin(url) {
+  return url.host === location.host && url.pathname.endsWith('/ws')
+    && `${location.pathname}/`.startsWith(url.pathname.slice(0, -2));
+}
+
+window.WebSocket = new Proxy(NativeSocket, {
+  construct(target, parameters, subclass) {
+    const url = new URL(parameters[0], location.href);
+    if (!isZeppelin(url) || (lasting && lasting.readyState !== NativeSocket.CLOSED)) {
+      return Reflect.construct(target, parameters, subclass);
+    }
+    lasting = new LastingSocket(url.href);
+    return lasting;
+  },
+});
+setInterval(() => lasting?.tick(), TICK_MILLIS);
+addEventListener('beforeunload', (event) => {
+  if (lasting?.holdsChanges()) {
+    event.preventDefault();
+  }
+});

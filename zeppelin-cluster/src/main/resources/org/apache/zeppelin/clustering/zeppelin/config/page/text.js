@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares, merges and patches the texts of paragraphs. All positions count UTF-16 code units. */
+
+/** @typedef {{from: number, to: number, text: string}} Hunk Replaces a range of a text. */
+
+/** A comparison with more steps gives one hunk for all that differs. */
+const MAX_STEPS = 4e6;
+const LINES = /[^\n]*\n|[^\n]+/g;
+const WORDS = /[\p{L}\p{N}_]+|[^]/gu;
+
+/** The characters around a change that Zeppelin's patches have. */
+const CONTEXT = 4;
+
+/**
+ * Identifies a text. TextDigest.java computes the same.
+ * @param {string} text
+ */
+export function digest(text) {
+  let first = 0;
+  let second = 0;
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    first = Math.imul(first ^ unit, 0x01000193);
+    second = Math.imul(second + unit, 0x5bd1e995);
+    second ^= second >>> 15;
+  }
+  return [text.length, first >>> 0, second >>> 0].map((part) => part.toString(36)).join('.');
+}
+
+/**
+ * True if the position is between the two halves of a character.
+ * @param {string} text
+ * @param {number} at
+ */
+function splitsCharacter(text, at) {
+  return at > 0 && (text.charCodeAt(at) & 0xfc00) === 0xdc00;
+}
+
+/**
+ * The numbers of equal items at the start and at the end.
+ * @param {ArrayLike<string>} a
+ * @param {ArrayLike<string>} b
+ */
+function commonEnds(a, b) {
+  const most = Math.min(a.length, b.length);
+  let start = 0;
+  while (start < most && a[start] === b[start]) {
+    start++;
+  }
+  let end = 0;
+  while (start + end < most && a[a.length - 1 - end] === b[b.length - 1 - end]) {
+    end++;
+  }
+  return [start, end];
+}
+
+/**
+ * @param {string} base
+ * @param {Hunk} hunk
+ * @returns {Hunk} without the characters at its ends that do not change
+ */
+function trimmed(base, {from, to, text}) {
+  let [start, end] = commonEnds(base.slice(from, to), text);
+  start -= Number(splitsCharacter(text, start));
+  end -= Number(splitsCharacter(text, text.length - end));
+  return {from: from + start, to: to - end, text: text.slice(start, text.length - end)};
+}
+
+/**
+ * Divides a hunk at the longest common subsequence of its tokens.
+ * @param {string} base
+ * @param {Hunk} hunk
+ * @param {RegExp} token
+ * @returns {Hunk[]}
+ */
+function refined(base, hunk, token) {
+  const old = base.slice(hunk.from, hunk.to).match(token) ?? [];
+  const fresh = hunk.text.match(token) ?? [];
+  const [start, end] = commonEnds(old, fresh);
+  const a = old.slice(start, old.length - end);
+  const b = fresh.slice(start, fresh.length - end);
+  if (a.length * b.length > MAX_STEPS) {
+    return [hunk];
+  }
+  const row = b.length + 1;
+  const common = new Uint16Array((a.length + 1) * row);
+  for (let i = a.length - 1; i >= 0; i--) {
+    for (let j = b.length - 1; j >= 0; j--) {
+      const cell = i * row + j;
+      common[cell] = a[i] === b[j] ? common[cell + row + 1] + 1 : Math.max(common[cell + row], common[cell + 1]);
+    }
+  }
+  /** @type {Hunk[]} */
+  const found = [];
+  let at = hunk.from + old.slice(0, start).join('').length;
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
+    if (a[i] === b[j]) {
+      at += a[i++].length;
+      j++;
+      continue;
+    }
+    if (found.at(-1)?.to !== at) {
+      found.push({from: at, to: at, text: ''});
+    }
+    const last = found[found.length - 1];
+    if (j === b.length || (i < a.length && common[(i + 1) * row + j] >= common[i * row + j + 1])) {
+      at += a[i++].length;
+      last.to = at;
+    } else {
+      last.text += b[j++];
+    }
+  }
+  return found;
+}
+
+/**
+ * The changes from one text to another, in the order of their positions.
+ * @param {string} base
+ * @param {string} text
+ */
+export function hunks(base, text) {
+  return refined(base, {from: 0, to: base.length, text}, LINES)
+    .flatMap((hunk) => refined(base, hunk, WORDS))
+    .map((hunk) => trimmed(base, hunk));
+}
+
+/**
+ * Returns a range of the text with these changes.
+ * @param {string} base
+ * @param {Hunk[]} changes
+ */
+export function changed(base, changes, from = 0, to = base.length) {
+  let text = '';
+  let at = from;
+  for (const hunk of changes) {
+    text += base.slice(at, hunk.from) + hunk.text;
+    at = hunk.to;
+  }
+  return text + base.slice(at, to);
+}
+
+/**
+ * Joins two changed versions of a text. Where both have changed the same characters, the result has
+ * both versions of those lines.
+ * @param {string} base
+ * @param {string} mine
+ * @param {string} theirs
+ * @returns {{text: string, conflict: boolean}} with a conflict, a person should check the text
+ */
+export function merge(base, mine, theirs) {
+  if (theirs === base || theirs === mine || mine === base) {
+    return {text: mine === base ? theirs : mine, conflict: false};
+  }
+  const own = new Set(hunks(base, mine));
+  /** @type {{from: number, to: number, changes: Hunk[]}[]} */
+  const blocks = [];
+  for (const hunk of [...hunks(base, theirs), ...own].sort((a, b) => a.from - b.from || a.to - b.to)) {
+    const from = hunk.from === 0 ? 0 : base.lastIndexOf('\n', hunk.from - 1) + 1;
+    const to = hunk.to > hunk.from && base[hunk.to - 1] === '\n'
+      ? hunk.to
+      : base.indexOf('\n', hunk.to) + 1 || base.length;
+    const last = blocks.at(-1);
+    if (last && (from < last.to || from === last.from)) {
+      last.to = Math.max(last.to, to);
+      last.changes.push(hunk);
+    } else {
+      blocks.push({from, to, changes: [hunk]});
+    }
+  }
+  let conflict = false;
+  const joined = blocks.map(({from, to, changes}) => {
+    const distinct = changes.filter((hunk, i) => JSON.stringify(hunk) !== JSON.stringify(changes[i - 1]));
+    if (distinct.every((hunk, i) => i === 0 || distinct[i - 1].to <= hunk.from)) {
+      conflict ||= distinct.some((hunk, i) => i > 0 && distinct[i - 1].from === hunk.to);
+      return {from, to, text: changed(base, distinct, from, to)};
+    }
+    conflict = true;
+    const first = changed(base, changes.filter((hunk) => !own.has(hunk)), from, to);
+    const second = changed(base, changes.filter((hunk) => own.has(hunk)), from, to);
+    return {from, to, text: first + (first && second && !first.endsWith('\n') ? '\n' : '') + second};
+  });
+  return {text: changed(base, joined), conflict};
+}
+
+/**
+ * Creates a patch in the text format of diff-match-patch, which Zeppelin uses.
+ * @param {string} base
+ * @param {string} text
+ */
+export function makePatch(base, text) {
+  const hunk = trimmed(base, {from: 0, to: base.length, text});
+  let from = Math.max(0, hunk.from - CONTEXT);
+  let to = Math.min(base.length, hunk.to + CONTEXT);
+  from -= Number(splitsCharacter(base, from));
+  to += Number(splitsCharacter(base, to));
+  const range = (/** @type {number} */ length) => `${length ? from + 1 : from},${length}`;
+  const line = (/** @type {string} */ sign, /** @type {string} */ part) =>
+    part && `${sign}${encodeURI(part).replaceAll('%20', ' ')}\n`;
+  return `@@ -${range(to - from)} +${range(to - from + text.length - base.length)} @@\n`
+    + line(' ', base.slice(from, hunk.from))
+    + line('-', base.slice(hunk.from, hunk.to))
+    + line('+', hunk.text)
+    + line(' ', base.slice(hunk.to, to));
+}
+
+/**
+ * @param {string} base
+ * @param {string} patch
+ * @returns {string | undefined} nothing if the patch was made for another text
+ */
+export function applyPatch(base, patch) {
+  let text = base;
+  let at = 0;
+  for (const line of patch.split('\n').filter(Boolean)) {
+    const header = /^@@ -[\d,]+ \+(\d+)(,\d+)? @@$/.exec(line);
+    if (header) {
+      at = Number(header[1]) - (header[2] === ',0' ? 0 : 1);
+      continue;
+    }
+    const part = decodeURIComponent(line.slice(1));
+    const old = line[0] === '+' ? '' : part;
+    const fresh = line[0] === '-' ? '' : part;
+    if (!text.startsWith(old, at)) {
+      return undefined;
+    }
+    text = text.slice(0, at) + fresh + text.slice(at + old.length);
+    at += fresh.length;
+  }
+  return text;
+}
