@@ -53,8 +53,11 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  Zeppelin finishes in the same time
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
+  typing         longest time without a save while a user types in Chromium, and a machine is
+                 drained, crashes or loses power; compared with the same without a fault. Needs
+                 root, chromedriver, nginx and haproxy
 
-  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9); for team, the
+  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9; typing: 4); for team, the
                  minutes with pauses (default: 60); for import, the number of notes (default:
                  20000); the same for schedules (default: 1000); for run, the number of paragraphs
   --notes N,N    with tree: the numbers of notes (default: 2000,20000,100000)
@@ -103,6 +106,7 @@ case $what in
   metadata | start | notes | scale | server | calls) rounds=5 ;;
   warm) rounds=5 ;;
   failover) rounds=10 ;;
+  typing) rounds=4 ;;
   cost) rounds=1 ;;
   tree) rounds=9 ;;
   team) rounds=60 ;;

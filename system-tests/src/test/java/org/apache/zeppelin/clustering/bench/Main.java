@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.real.TypingBench;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.real.BusyBench;
 import org.apache.zeppelin.clustering.real.CostBench;
@@ -46,6 +47,9 @@ public final class Main {
         break;
       case "failover":
         new FailoverBench(dir, rounds, report).run();
+        break;
+      case "typing":
+        new TypingBench(dir, rounds, report).run();
         break;
       case "start":
         new StartBench(dir, rounds, report, option).run();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import java.util.stream.Collectors;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -109,6 +110,47 @@ final class Chromium implements AutoCloseable {
             "/session/" + session + "/execute/sync",
             Map.of("script", script, "args", arguments))
         .getAsString();
+  }
+
+  /** Presses the keys one after the other, as fast as a practised typist. */
+  void type(String keys) throws IOException, InterruptedException {
+    List<Object> actions = new ArrayList<>();
+    for (char key : keys.toCharArray()) {
+      actions.add(Map.of("type", "keyDown", "value", key));
+      actions.add(Map.of("type", "keyUp", "value", key));
+      actions.add(Map.of("type", "pause", "duration", 70));
+    }
+    perform(actions);
+  }
+
+  /** Presses the keys together. */
+  void press(String keys) throws IOException, InterruptedException {
+    List<Object> actions = new ArrayList<>();
+    for (char key : keys.toCharArray()) {
+      actions.addAll(actions.size() / 2, List.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)));
+    }
+    perform(actions);
+  }
+
+  private void perform(List<Object> actions) throws IOException, InterruptedException {
+    Object keyboard = Map.of("type", "key", "id", "keyboard", "actions", actions);
+    send("POST", "/session/" + session + "/actions", Map.of("actions", List.of(keyboard)));
+  }
+
+  /** Sends a command of the Chrome DevTools Protocol. */
+  void devTools(String command, Map<String, ?> parameters) throws IOException, InterruptedException {
+    send("POST", "/session/" + session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+  }
+
+  /** @param bytesPerSecond -1 for no limit */
+  void limitDownloads(int bytesPerSecond) throws IOException, InterruptedException {
+    devTools("Network.enable", Map.of());
+    devTools("Network.emulateNetworkConditions",
+        Map.of("offline", false, "latency", 0, "downloadThroughput", bytesPerSecond, "uploadThroughput", -1));
+  }
+
+  List<String> processIds() {
+    return driver.descendants().map(each -> String.valueOf(each.pid())).collect(Collectors.toList());
   }
 
   private JsonElement send(String method, String path, Object body)

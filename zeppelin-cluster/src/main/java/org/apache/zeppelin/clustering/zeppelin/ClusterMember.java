@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
-import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -49,6 +46,9 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
+import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
@@ -137,16 +137,23 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             logins::userAndRoles,
             gateways.access::permissionsKnown,
             this::notebookServer);
-    this.pageLinks = new PageLinks(this::stateForPages,
-        () -> notebookServer().map(NotebookServer::getConnectionManager).map(Websockets::all).orElse(List.of()),
-        socket -> Websockets.pong(zeppelin, socket));
+    this.pageLinks =
+        new PageLinks(
+            this::stateForPages,
+            () ->
+                notebookServer()
+                    .map(NotebookServer::getConnectionManager)
+                    .map(Websockets::all)
+                    .orElse(List.of()),
+            socket -> Websockets.pong(zeppelin, socket));
     this.browsers =
         new Browsers(
             zeppelin,
             logins::accepted,
             this::notebookServer,
             subscriptions,
-            () -> notices.current().map(Notices.Notice::text), pageLinks,
+            () -> notices.current().map(Notices.Notice::text),
+            pageLinks,
             gateways.audit.messages());
     this.noteRuns =
         new ZeppelinRuns(
@@ -201,7 +208,12 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         new DelayedSaves(
             openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
     this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
-    this.pageTurns = new PageTurns(localNotes::inMemory, openNotes.owners(), delayedSaves, () -> services.servers().session().isPresent());
+    this.pageTurns =
+        new PageTurns(
+            localNotes::inMemory,
+            openNotes.owners(),
+            delayedSaves,
+            () -> services.servers().session().isPresent());
     this.saves =
         new RequestSaves(
             openNotes.owners(),
@@ -245,7 +257,9 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights, services.metadata(), known, zeppelin),
             subscriptions,
             saves,
-            postponedSaves, pageLinks, pageTurns,
+            postponedSaves,
+            pageLinks,
+            pageTurns,
             gateways.audit.messages(),
             socket -> {
               interpreters.live().opened(socket);
@@ -479,8 +493,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   PageTurns pageTurns() {
- return pageTurns;
-}
+    return pageTurns;
+  }
 
   MessageRouter messages() {
     return messages;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
-import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +24,8 @@ import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteConnections;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.socket.ConnectionManager;
@@ -67,7 +67,8 @@ public final class Browsers implements RemoteBrowser.Factory {
       Supplier<Optional<NotebookServer>> server,
       Subscriptions subscriptions,
       Supplier<Optional<String>> notice,
-      PageLinks links, MessageAudit audit) {
+      PageLinks links,
+      MessageAudit audit) {
     this.zeppelin = zeppelin;
     this.tickets = tickets;
     this.server = server;
@@ -129,9 +130,14 @@ public final class Browsers implements RemoteBrowser.Factory {
     return browsers.size();
   }
 
-  /** Tells every browser that has used a note through this server about the connection to the cluster. The script of a page does that itself. */
+  /**
+   * Tells every browser that has used a note through this server about the connection to the
+   * cluster. The script of a page does that itself.
+   */
   public void sendAll(String text) {
-    browsers.keySet().stream().filter(socket -> !links.looksAfterItself(socket)).forEach(socket -> ZeppelinBrowser.send(socket, text));
+    browsers.keySet().stream()
+        .filter(socket -> !links.looksAfterItself(socket))
+        .forEach(socket -> ZeppelinBrowser.send(socket, text));
   }
 
   /** Called with the first message of a user on a connection. */
@@ -276,7 +282,15 @@ public final class Browsers implements RemoteBrowser.Factory {
 
     /** The page opens the note again, and thus learns whether the refusal is final. */
     private void reject(MessageHead head) {
-      head.mark().ifPresent(mark -> ZeppelinBrowser.send(socket, mark.receipt(Mark.Outcome.FAILED, Map.of("reason", "Your login or your right to read the note has ended"))));
+      head.mark()
+          .ifPresent(
+              mark ->
+                  ZeppelinBrowser.send(
+                      socket,
+                      mark.receipt(
+                          Mark.Outcome.FAILED,
+                          Map.of(
+                              "reason", "Your login or your right to read the note has ended"))));
     }
 
     @Override

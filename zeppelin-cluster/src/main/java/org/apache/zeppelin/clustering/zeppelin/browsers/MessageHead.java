@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 import com.google.gson.JsonParseException;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.web.JsonDepth;
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 
 /**
  * The operation, sender and note ids of a browser's message. Reads them without storing the rest,

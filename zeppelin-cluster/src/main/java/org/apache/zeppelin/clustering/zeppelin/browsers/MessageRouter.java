@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +18,8 @@ import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -69,7 +69,9 @@ public final class MessageRouter {
       Subscriptions subscriptions,
       RequestSaves saves,
       PostponedSaves postponed,
-      PageLinks links, PageTurns turns, MessageAudit audit,
+      PageLinks links,
+      PageTurns turns,
+      MessageAudit audit,
       Consumer<NotebookSocket> opened,
       Function<Set<String>, Optional<String>> lateList) {
     this.lateList = lateList;
@@ -198,7 +200,9 @@ public final class MessageRouter {
     }
     if (noteId == null) {
       // Zeppelin reports the missing note.
-      return hasTurn(message, routing, null) ? Optional.of(message.forZeppelin()) : Optional.empty();
+      return hasTurn(message, routing, null)
+          ? Optional.of(message.forZeppelin())
+          : Optional.empty();
     }
     try {
       String admitted = gate.admit(operation, noteId, message.sender, message.forZeppelin());
@@ -222,7 +226,8 @@ public final class MessageRouter {
   }
 
   private boolean hasTurn(Incoming message, Routing routing, String noteId) throws IOException {
-    return turns.admit(noteId, message.sender.getPrincipal(), message.head.data("id"), routing == Routing.VIEWED);
+    return turns.admit(
+        noteId, message.sender.getPrincipal(), message.head.data("id"), routing == Routing.VIEWED);
   }
 
   private static List<String> folders(Operation operation, String text) throws IOException {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
+import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.ticket.TicketContainer;
@@ -36,7 +36,8 @@ final class ZeppelinBrowser implements LocalBrowser {
       NotebookServer server,
       NotebookSocket socket,
       Function<MessageHead, Optional<TicketContainer.Entry>> tickets,
-      Subscriptions subscriptions, PageLinks links) {
+      Subscriptions subscriptions,
+      PageLinks links) {
     this.server = server;
     this.socket = socket;
     this.tickets = tickets;
@@ -92,8 +93,8 @@ final class ZeppelinBrowser implements LocalBrowser {
       return false;
     }
     if (!links.reopens(socket)) {
- server.onMessage(socket, text);
-}
+      server.onMessage(socket, text);
+    }
     return true;
   }
 

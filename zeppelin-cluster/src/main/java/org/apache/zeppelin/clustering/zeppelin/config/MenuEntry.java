@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the page "Cluster" to the menus of Zeppelin's web interfaces, and the script that looks after their connection. Zeppelin inserts the value of
- * a setting into their {@code index.html}; this class adds a script to this value.
+ * Adds the page "Cluster" to the menus of Zeppelin's web interfaces, and the script that looks
+ * after their connection. Zeppelin inserts the value of a setting into their {@code index.html};
+ * this class adds a script to this value.
  */
 @TouchesZeppelin("read the settings")
 public final class MenuEntry {
@@ -25,7 +26,8 @@ public final class MenuEntry {
   private static final String ENVIRONMENT = "ZEPPELIN_SERVER_HTML_BODY_ADDON";
 
   /** Each module follows those that it imports. */
-  private static final List<String> FAILOVER = List.of("text", "note", "edits", "exchange", "link", "editors", "banner", "socket");
+  private static final List<String> FAILOVER =
+      List.of("text", "note", "edits", "exchange", "link", "editors", "banner", "socket");
 
   private MenuEntry() {}
 

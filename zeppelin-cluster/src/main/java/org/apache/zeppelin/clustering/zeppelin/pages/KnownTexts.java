@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import com.google.gson.JsonObject;
-import java.util.Set;
-import java.util.HashSet;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonArray;
-import com.google.gson.Gson;
 import com.google.common.base.Splitter;
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Leaves the code and the results that a page already has out of a message with its note. */
 final class KnownTexts {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import java.util.LinkedHashMap;
-import java.util.Set;
 import java.util.HashSet;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * Decides which changes of pages one note accepts, so that each is executed once.
  *

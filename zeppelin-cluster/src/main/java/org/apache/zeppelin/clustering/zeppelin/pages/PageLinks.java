@@ -1,29 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import org.slf4j.Logger;
-import java.util.regex.Pattern;
-import org.apache.zeppelin.socket.NotebookSocket;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import java.util.Map;
-import org.apache.zeppelin.clustering.threads.ThreadFlag;
-import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
+import com.google.common.collect.MapMaker;
+import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.ScheduledExecutorService;
-import java.io.IOException;
-import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import com.google.common.collect.MapMaker;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.socket.NotebookSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Shows pages and load balancers that this server lives, and sends pages away while it is not ready.
- * The server speaks first, because a connection handles no message while an earlier one takes long.
+ * Shows pages and load balancers that this server lives, and sends pages away while it is not
+ * ready. The server speaks first, because a connection handles no message while an earlier one
+ * takes long.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call. No lock
  * is held while a message is sent, because Zeppelin sends under locks of its own.

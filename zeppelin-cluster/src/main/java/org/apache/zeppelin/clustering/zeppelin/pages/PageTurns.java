@@ -1,30 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import org.apache.zeppelin.notebook.Note;
-import java.util.Objects;
-import org.apache.zeppelin.clustering.notes.NoteOwners;
-import java.util.function.Consumer;
-import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
-import java.nio.charset.StandardCharsets;
-import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import java.util.Optional;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.TimeUnit;
-import java.io.IOException;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.common.collect.MapMaker;
 import com.google.common.hash.Hashing;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.pages.Mark.Outcome;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 
 /**
  * Accompanies a {@linkplain Mark marked} message while a server handles it, and sends its receipts.
  *
- * <p>One thread handles a message. It calls {@link #begin}, on the owner of the note {@link #admit},
- * and finally one of the methods that end the turn. Without a turn, all methods do nothing.
+ * <p>One thread handles a message. It calls {@link #begin}, on the owner of the note {@link
+ * #admit}, and finally one of the methods that end the turn. Without a turn, all methods do
+ * nothing.
  */
 @TouchesZeppelin("execute each change of a page once")
 public final class PageTurns {
@@ -73,6 +73,7 @@ public final class PageTurns {
     private String page;
     private Paragraph paragraph;
 
+    private boolean locked;
     private boolean changes;
     private boolean saved;
     private long previous;
@@ -147,7 +148,12 @@ public final class PageTurns {
     if (mark.kind == Mark.Kind.OTHER) {
       return turn.desk.ledger.isOpen(turn.page, mark.round) || again();
     }
-    Uninterruptibles.tryLockUninterruptibly(turn.desk.lock, TURN_MILLIS, TimeUnit.MILLISECONDS);
+    try {
+      turn.locked = turn.desk.lock.tryLock(TURN_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return again();
+    }
     turn.paragraph = paragraphId.map(turn.note::getParagraph).orElse(null);
     return mark.kind == Mark.Kind.OPEN ? open(turn) : change(turn);
   }
@@ -320,7 +326,7 @@ public final class PageTurns {
     if (turn != null && turn.changes) {
       turn.desk.ledger.end(turn.page);
     }
-    if (turn != null && turn.desk != null && turn.desk.lock.isHeldByCurrentThread()) {
+    if (turn != null && turn.locked) {
       turn.desk.lock.unlock();
     }
   }

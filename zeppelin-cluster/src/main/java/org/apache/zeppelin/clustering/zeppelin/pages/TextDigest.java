@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import java.util.stream.IntStream;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Identifies a text as {@code digest} in text.js does. It is no cryptographic hash, because a
  * browser offers those only asynchronously and with https.

@@ -64,7 +64,9 @@ public final class Releases {
     List<NamedMember> members = new ArrayList<>(release.namedMembers());
     members.addAll(
         List.of(
-            NoteConnections.TABLE, Websockets.ALL, Websockets.session(release),
+            NoteConnections.TABLE,
+            Websockets.ALL,
+            Websockets.session(release),
             JobQueue.QUEUE,
             UnlistedGroups.NEW,
             IndexWrites.ID,

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
-import java.nio.ByteBuffer;
-import org.apache.zeppelin.socket.NotebookSocket;
-import java.util.Collection;
-import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.socket.ConnectionManager;
-import java.util.List;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.socket.ConnectionManager;
+import org.apache.zeppelin.socket.NotebookSocket;
+
 /** Reaches the websockets below Zeppelin's connections. Each release has another API for them. */
 @TouchesZeppelin("keep the connections of browsers alive")
 public final class Websockets {
@@ -17,7 +18,8 @@ public final class Websockets {
   private static final String SOCKET = "org.apache.zeppelin.socket.NotebookSocket";
 
   static final NamedMember ALL =
-      NamedMember.field(PURPOSE, "org.apache.zeppelin.socket.ConnectionManager", "connectedSockets");
+      NamedMember.field(
+          PURPOSE, "org.apache.zeppelin.socket.ConnectionManager", "connectedSockets");
 
   private static final NamedMember JETTY = NamedMember.field(PURPOSE, SOCKET, "connection");
   private static final NamedMember STANDARD = NamedMember.field(PURPOSE, SOCKET, "session");
@@ -39,7 +41,9 @@ public final class Websockets {
     Object session = session(release).read(socket);
     try {
       Method remote =
-          session.getClass().getMethod(release instanceof Release010 ? "getRemote" : "getAsyncRemote");
+          session
+              .getClass()
+              .getMethod(release instanceof Release010 ? "getRemote" : "getAsyncRemote");
       remote
           .getReturnType()
           .getMethod("sendPong", ByteBuffer.class)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
-import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.socket.ConnectionManager;
@@ -42,7 +42,8 @@ public class BrowsersTest {
           head -> Optional.empty(),
           () -> Optional.of(server),
           subscriptions,
-          () -> notice, mock(PageLinks.class),
+          () -> notice,
+          mock(PageLinks.class),
           mock(MessageAudit.class));
 
   /** Jetty reports the end of a connection on another thread than the last message. */

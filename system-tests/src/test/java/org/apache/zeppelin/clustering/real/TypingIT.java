@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import java.util.List;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Map;
+import com.google.gson.JsonObject;
+import java.util.Set;
+import org.junit.rules.TemporaryFolder;
+import org.junit.After;
+import org.junit.Test;
+import java.io.IOException;
+import org.junit.BeforeClass;
+import java.net.http.HttpClient;
+import org.junit.AfterClass;
+import java.util.HashSet;
+import org.junit.ClassRule;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assume.assumeTrue;
+import static org.junit.Assert.assertTrue;
+/**
+ * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
+ * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
+ * interfaces of that release.
+ */
+public class TypingIT {
+  private static final String UNSAVED = "Your changes are not saved yet";
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final List<Typist> ALL = new ArrayList<>();
+  private static Office office;
+  private static RealCluster cluster;
+  private static List<Typist> singles;
+  private static List<Typist> pair;
+  private static List<List<Typist>> teams;
+
+  /** Brings the servers back after a test. */
+  private final List<Office.Event> repairs = new ArrayList<>();
+
+  @BeforeClass
+  public static void up() throws Exception {
+    assumeTrue("needs root, chromedriver, nginx and haproxy", Office.isPossible());
+    office = new Office(FOLDER.getRoot().toPath());
+    office.open();
+    cluster = office.cluster;
+    ALL.add(office.arrive("ann", office.nginx, false));
+    ALL.add(office.arrive("bob", office.haproxy, true));
+    ALL.add(office.arrive("ann", office.haproxy, false));
+    ALL.add(office.arrive("bob", office.nginx, true));
+    singles = ALL.subList(0, 2);
+    pair = ALL.subList(2, 4);
+    teams = List.of(ALL.subList(0, 1), ALL.subList(1, 2), pair);
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    try {
+      for (Typist typist : ALL) {
+        typist.close();
+      }
+    } finally {
+      if (office != null) {
+        office.close();
+      }
+    }
+  }
+
+  @After
+  public void repair() throws Exception {
+    for (Office.Event repair : repairs) {
+      repair.happen();
+    }
+    cluster.awaitOnline(Office.SERVERS);
+    for (Typist typist : ALL) {
+      typist.ask("document.querySelectorAll('#cluster-banner button').forEach(b => b.click())");
+    }
+  }
+
+  private static void seatAll(int owner, int server) throws Exception {
+    for (List<Typist> team : teams) {
+      office.seat(team, owner, server);
+    }
+    typeAll(2);
+  }
+
+  private static void typeAll(int words) throws Exception {
+    for (Typist typist : ALL) {
+      typist.type(words);
+    }
+  }
+
+  private static void runAll() throws Exception {
+    for (List<Typist> team : teams) {
+      team.get(0).run();
+    }
+  }
+
+  /** Types until the runs have ended, and checks that nothing is lost, doubled or reported. */
+  private static void finish(int server) throws Exception {
+    Office.typeDuring(
+        ALL,
+        () -> {
+          for (Typist typist : ALL) {
+            String box = "probe.box('" + typist.paragraphs.get(1) + "').textContent";
+            typist.await("the run", () -> typist.ask(box), text -> text.contains("FINISHED"));
+          }
+        });
+    typeAll(2);
+    for (List<Typist> team : teams) {
+      office.awaitAllWords(team, server);
+      assertEquals("runs of " + team, 1, office.runs(team.get(0).note));
+    }
+    for (Typist typist : ALL) {
+      typist.await("no notice", typist::notices, String::isEmpty);
+    }
+  }
+
+  private static void assertOneInsertionEach(int server) throws Exception {
+    for (List<Typist> team : teams) {
+      List<String> ids = cluster.paragraphIds(server, team.get(0).note);
+      assertEquals("paragraphs of " + team, 3 + team.size(), ids.size());
+      for (Typist typist : team) {
+        assertEquals(ids.size(), typist.count("document.querySelectorAll('.monaco-editor[data-uri], .ace_editor[id]').length"));
+      }
+    }
+  }
+
+  @Test
+  public void ownerIsDrained() throws Exception {
+    seatAll(2, 1);
+    repairs.add(() -> office.undrain(2));
+    Office.typeDuring(ALL, () -> office.drain(2));
+    runAll();
+    finish(1);
+  }
+
+  @Test
+  public void ownerCrashes() throws Exception {
+    seatAll(2, 1);
+    repairs.add(() -> office.machine("start", 2));
+    Office.typeDuring(pair, () -> office.machine("kill", 2));
+    runAll();
+    finish(1);
+  }
+
+  @Test
+  public void pagesLeaveADrainedServerBeforeItStops() throws Exception {
+    seatAll(2, 2);
+    Office.typeDuring(ALL, () -> office.drain(2));
+    for (Typist typist : ALL) {
+      typist.await("the move", () -> typist.count("probe.port()"), port -> port > 0 && port != cluster.port + 1);
+    }
+    repairs.add(() -> office.machine("start", 2));
+    runAll();
+    Office.typeDuring(ALL, () -> office.machine("stop", 2));
+    finish(1);
+  }
+
+  @Test
+  public void machineOfPagesAndNotesLosesPower() throws Exception {
+    seatAll(3, 3);
+    repairs.add(() -> office.machine("boot", 3));
+    Office.typeDuring(pair, () -> office.machine("power-off", 3));
+    for (Typist typist : ALL) {
+      typist.insertParagraph();
+    }
+    runAll();
+    finish(1);
+    assertOneInsertionEach(1);
+  }
+
+  @Test
+  public void allServersAreRestarted() throws Exception {
+    seatAll(1, 2);
+    runAll();
+    Office.typeDuring(ALL, office::rollingRestart);
+    finish(1);
+  }
+
+  @Test
+  public void changesWaitForAMajority() throws Exception {
+    seatAll(1, 1);
+    Typist first = ALL.get(0);
+    int end = first.count("probe.beats.cut") + 20;
+    try {
+      office.machine("unplug", 2);
+      office.machine("unplug", 3);
+      runAll();
+      Office.typeDuring(ALL, () -> first.await("20 heartbeats", () -> first.count("probe.beats.cut"), n -> n >= end));
+      for (Typist typist : ALL) {
+        typist.awaitNotice(UNSAVED);
+      }
+    } finally {
+      office.machine("plug", 2);
+      office.machine("plug", 3);
+    }
+    finish(1);
+  }
+
+  /** The next owner has only the saved note to tell what its predecessor has executed. */
+  @Test
+  public void changesWhoseAnswersAreLostAreNotRepeated() throws Exception {
+    seatAll(2, 1);
+    for (Typist typist : ALL) {
+      typist.await("the saves", () -> typist.ask("performance.now() - probe.saves.at(-1) < 500"), "false"::equals);
+      typist.ask("probe.throttled = probe.wire.deaf = true");
+    }
+    // Only the first change of each page leaves it.
+    singles.get(0).run();
+    for (Typist typist : ALL) {
+      typist.insertParagraph();
+    }
+    singles.get(1).run();
+    pair.get(0).run();
+    try {
+      cluster.await("the run", () -> office.runs(singles.get(0).note), runs -> runs == 1);
+      cluster.await("the insertion", () -> cluster.paragraphIds(1, singles.get(1).note), ids -> ids.size() == 4);
+      repairs.add(() -> office.undrain(2));
+      office.drain(2);
+    } finally {
+      for (Typist typist : ALL) {
+        typist.ask("probe.throttled = false");
+      }
+    }
+    finish(1);
+    assertOneInsertionEach(1);
+  }
+
+  @Test
+  public void selectionScrollPositionAndUndoHistoryStay() throws Exception {
+    for (Typist typist : singles) {
+      office.seat(List.of(typist), 2, 2);
+      typist.type(2);
+      typist.browser.press(Typist.SHIFT + Typist.LEFT);
+      typist.ask("(document.body.style.minHeight = '3000px', scrollTo(0, 40), probe.openings = 0)");
+      typist.ask("probe.active = document.activeElement");
+    }
+    repairs.add(() -> office.undrain(2));
+    office.drain(2);
+    for (Typist typist : singles) {
+      typist.await("the new round", () -> typist.count("probe.openings"), count -> count > 0);
+      typist.awaitHeartbeats(2);
+      assertEquals("40,true", typist.ask("[scrollY, probe.active === document.activeElement]"));
+      typist.browser.type("_");
+      typist.awaitText(String.format(Typist.FORM, typist.typed().trim() + "_", ""));
+      typist.await(
+          "the undo",
+          () -> {
+            typist.browser.press(Typist.CONTROL + "z");
+            return typist.text();
+          },
+          String.format(Typist.FORM, "", "")::equals);
+    }
+  }
+
+  /** Types into a dead connection, which the page detects only after the event. */
+  private static void typeUnheard(Typist typist, Office.Event meanwhile) throws Exception {
+    office.seat(List.of(typist), 2, 1);
+    typist.ask("probe.throttled = probe.wire.deaf = probe.wire.mute = true");
+    try {
+      typist.type(2);
+      typist.leaveEditor();
+      meanwhile.happen();
+    } finally {
+      typist.ask("probe.throttled = false");
+    }
+  }
+
+  @Test
+  public void bothTextsStayIfAColleagueHasChangedTheSameLine() throws Exception {
+    for (Typist typist : singles) {
+      typeUnheard(typist, () -> cluster.put(1, "/notebook/" + typist.note + "/paragraph/" + typist.paragraphs.get(0),
+          Map.of("text", "%sample echo\ntheirs")));
+      typist.awaitNotice("Somebody else has changed the same lines");
+      typist.awaitText(typist.await("both texts", () -> office.savedText(1, typist),
+          text -> text.contains("theirs") && text.contains(typist.typed())));
+    }
+  }
+
+  @Test
+  public void nothingIsRepeatedWithoutTheRight() throws Exception {
+    List<String> ann = List.of("ann");
+    Map<String, List<String>> rights = Map.of("owners", ann, "writers", ann, "runners", ann, "readers", List.of("eve"));
+    try (Typist eve = office.arrive("eve", office.nginx, false)) {
+      assertRefusedAfter(eve, () -> cluster.put(1, "/notebook/" + eve.note + "/permissions", rights));
+    }
+  }
+
+  @Test
+  public void nothingIsRepeatedAfterALogout() throws Exception {
+    try (Typist eve = office.arrive("eve", office.haproxy, false)) {
+      assertRefusedAfter(eve, () -> eve.browser.run("return fetch('/api/login/logout', {method: 'POST'}).then(a => a.status)"));
+    }
+  }
+
+  private static void assertRefusedAfter(Typist typist, Office.Event event) throws Exception {
+    typeUnheard(typist, () -> {
+      typist.run();
+      event.happen();
+    });
+    typist.awaitNotice(typist.typed());
+    typist.awaitHeartbeats(2);
+    assertEquals(String.format(Typist.FORM, "", ""), office.savedText(1, typist));
+    assertEquals("READY", cluster.paragraphOf(1, typist.note, typist.paragraphs.get(1)).get("status").getAsString());
+  }
+
+  @Test
+  public void pageWorksAfterAnErrorOfTheScript() throws Exception {
+    try (Typist eve = office.arrive("eve", office.nginx, true)) {
+      office.seat(List.of(eve), 2, 1);
+      eve.ask("probe.active = document.activeElement");
+      eve.ask("probe.wire.dispatchEvent(new MessageEvent('message', {data: '{\"op\":\"CLUSTER_RECEIPT\"}'}))");
+      eve.await("the whole note", () -> eve.ask("probe.active.isConnected"), "false"::equals);
+      eve.awaitText(String.format(Typist.FORM, "", ""));
+      eve.moveToLine(1);
+      eve.type(2);
+      office.awaitAllWords(List.of(eve), 1);
+    }
+  }
+
+  @Test
+  public void idleThrottledSleepingAndSlowPagesKeepTheirConnections() throws Exception {
+    seatAll(1, 1);
+    Typist slow = ALL.get(0);
+    Typist sleeping = ALL.get(1);
+    Typist throttled = ALL.get(3);
+    String large = importLargeNote();
+    for (Typist typist : ALL) {
+      typist.ask("probe.connections = probe.chars = 0");
+    }
+    List<String> sleepers = sleeping.browser.processIds();
+    throttled.ask("probe.throttled = true");
+    try {
+      signal("-STOP", sleepers);
+      slow.browser.limitDownloads(1_000_000);
+      // The limit applies to later connections.
+      slow.ask("(probe.connections--, probe.wire.close())");
+      slow.show(large, cluster.paragraphIds(1, large));
+    } finally {
+      signal("-CONT", sleepers);
+      throttled.ask("probe.throttled = false");
+      slow.browser.limitDownloads(-1);
+    }
+    assertTrue(slow.count("probe.chars") > 30_000_000);
+    for (Typist typist : ALL) {
+      typist.awaitHeartbeats(2);
+      assertEquals("new connections of " + typist, 0, typist.count("probe.connections"));
+    }
+
+    slow.ask("(probe.chars = probe.openings = 0, probe.wire.close())");
+    slow.moveToLine(1);
+    slow.type(1);
+    office.awaitAllWords(List.of(slow), 1);
+    assertTrue("the note was sent again", slow.count("probe.chars") < 100_000);
+    office.seat(List.of(slow), 1, 1);
+    cluster.delete(1, "/notebook/" + large);
+  }
+
+  private static void signal(String signal, List<String> pids) throws Exception {
+    cluster.execute(List.of("bash", "-c", "kill " + signal + " " + String.join(" ", pids)));
+  }
+
+  /** Its 30 MB are in a field that no page draws. */
+  private static String importLargeNote() throws Exception {
+    List<Object> paragraphs = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      Map<String, String> config = Map.of("ballast", ("part " + i + " of ").repeat(i == 0 ? 0 : 1_000_001));
+      paragraphs.add(Map.of("id", "large" + i, "text", String.format(Typist.FORM, "", ""), "config", config, "status", "READY"));
+    }
+    return cluster.post(1, "/notebook/import", Map.of("name", "large", "paragraphs", paragraphs)).getAsString();
+  }
+
+  @Test
+  public void balancersEndOnlyTheConnectionsOfOtherClientsToALostMachine() throws Exception {
+    JsonObject ticket = cluster.get(1, "/security/ticket").getAsJsonObject();
+    Map<Line, Boolean> lost = new HashMap<>();
+    Typist clock = ALL.get(0);
+    // After a failure, a load balancer leaves a server out for some seconds.
+    clock.awaitHeartbeats(6);
+    try {
+      for (Balancer balancer : List.of(office.nginx, office.haproxy)) {
+        Set<Boolean> kinds = new HashSet<>();
+        cluster.await("connections to several servers", () -> {
+          Line line = new Line(HttpClient.newHttpClient(), balancer.url(), ticket);
+          line.sync();
+          lost.put(line, line.after(0).toString().contains("\"" + (cluster.port + 2) + "\""));
+          kinds.add(lost.get(line));
+          return kinds.size();
+        }, size -> size == 2);
+      }
+      repairs.add(() -> office.machine("plug", 3));
+      office.machine("unplug", 3);
+      for (Line line : lost.keySet()) {
+        if (lost.get(line)) {
+          line.say("PING", new JsonObject());
+        }
+      }
+      clock.awaitHeartbeats(12);
+      for (Line line : lost.keySet()) {
+        if (lost.get(line)) {
+          IOException end = assertThrows(IOException.class, () -> line.await(0, 10, any -> false));
+          assertTrue(end.getMessage(), end.getMessage().startsWith("The connection was closed"));
+        } else {
+          line.sync();
+        }
+      }
+    } finally {
+      lost.keySet().forEach(Line::close);
+    }
+  }
+}

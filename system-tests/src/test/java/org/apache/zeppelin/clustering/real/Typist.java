@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import java.util.List;
+import java.util.Map;
+import java.io.InputStream;
+import java.util.function.Predicate;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+/** A user who types in a paragraph in Chromium, key by key. */
+final class Typist implements AutoCloseable {
+  // The keys of WebDriver.
+  static final String SHIFT = "\uE008";
+  static final String CONTROL = "\uE009";
+  static final String ALT = "\uE00A";
+  static final String END = "\uE010";
+  static final String HOME = "\uE011";
+  static final String LEFT = "\uE012";
+  static final String DOWN = "\uE015";
+
+  /** Typists write between the brackets, so a cursor that jumps to any end is noticed. */
+  static final String FORM = "%%sample echo\n<%s>\n<%s>";
+
+  final Chromium browser;
+  private final RealCluster cluster;
+  private final String name;
+  private final StringBuilder typed = new StringBuilder();
+  private int words;
+
+  String note;
+
+  /** One to type in, one to run, and others. */
+  List<String> paragraphs;
+
+  Typist(RealCluster cluster, String name) throws Exception {
+    this.cluster = cluster;
+    this.name = name;
+    this.browser = Chromium.start(LocalProgram.find("chromedriver").orElseThrow(), cluster);
+  }
+
+  /** Opens a web interface of the release. Without one, it opens the page of the tests. */
+  void logIn(String url, boolean classic, String user, String password) throws Exception {
+    browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script("probe")));
+    browser.logIn(url, user, password);
+    boolean none =
+        browser.run("return fetch('/').then(page => page.text())").contains("has no web interface");
+    browser.open(url + (classic && !none ? "/classic/" : "/"));
+    if (none) {
+      browser.run(script("notebook") + " return ''");
+    }
+    server();
+  }
+
+  private static String script(String name) throws IOException {
+    try (InputStream file = Typist.class.getResourceAsStream("/page/" + name + ".js")) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Evaluates an expression of JavaScript. */
+  String ask(String expression) throws IOException, InterruptedException {
+    return browser.run("return String(" + expression + ")");
+  }
+
+  int count(String expression) throws IOException, InterruptedException {
+    return Integer.parseInt(ask(expression));
+  }
+
+  /** Like {@link ZeppelinClient#await}. A failure has the last messages of the page. */
+  <T> T await(String what, ZeppelinClient.Question<T> question, Predicate<T> fits) throws Exception {
+    try {
+      return cluster.await(what + " of " + name, question, fits);
+    } catch (AssertionError e) {
+      throw new AssertionError(notices() + "\n" + ask("probe.log.join('\\n')"), e);
+    }
+  }
+
+  /** The number of the server that the page is connected to. */
+  int server() throws Exception {
+    return await("the server", () -> count("probe.port()"), port -> port > 0) - cluster.port + 1;
+  }
+
+  /** Breaks the connection until the load balancer has chosen this server. */
+  void connectTo(int server) throws Exception {
+    int port = cluster.port + server - 1;
+    await(
+        "server " + server,
+        () -> ask("probe.port() == " + port + " || (probe.port() && probe.wire.close())"),
+        "true"::equals);
+  }
+
+  void show(String noteId, List<String> paragraphIds) throws Exception {
+    note = noteId;
+    paragraphs = paragraphIds;
+    typed.setLength(0);
+    // The new interface loads no other note while it shows one.
+    ask("location.hash = '#/'");
+    await("the start page", () -> ask("document.querySelector('zeppelin-notebook')"), "null"::equals);
+    ask("location.hash = '#/notebook/" + noteId + "'");
+    awaitText(String.format(FORM, "", ""));
+  }
+
+  /** Puts the cursor between the first or the second brackets. */
+  void moveToLine(int line) throws Exception {
+    browser.run("probe.input(arguments[0]).focus(); return ''", paragraphs.get(0));
+    browser.press(CONTROL + HOME);
+    browser.type(DOWN.repeat(line) + END + LEFT);
+  }
+
+  void type(int count) throws IOException, InterruptedException {
+    for (int i = 0; i < count; i++) {
+      String word = name.charAt(0) + "" + words++ + " ";
+      browser.type(word);
+      typed.append(word);
+    }
+  }
+
+  /** All words since the note was opened. */
+  String typed() {
+    return typed.toString();
+  }
+
+  /** Presses the button of the second paragraph. The cursor stays in the first. */
+  void run() throws IOException, InterruptedException {
+    browser.run(
+        "probe.box(arguments[0]).querySelector('.icon-control-play, .anticon-play-circle').click(); return ''",
+        paragraphs.get(1));
+  }
+
+  void insertParagraph() throws IOException, InterruptedException {
+    browser.press(CONTROL + ALT + "b");
+  }
+
+  /** Zeppelin's page then sends the text. */
+  void leaveEditor() throws Exception {
+    await(
+        "the blur",
+        () -> ask("(document.activeElement.blur(), document.activeElement.tagName)"),
+        tag -> !tag.equals("TEXTAREA"));
+  }
+
+  String text() throws IOException, InterruptedException {
+    return browser.run("return probe.text(arguments[0])", paragraphs.get(0));
+  }
+
+  void awaitText(String text) throws Exception {
+    await("the text " + text, this::text, text::equals);
+  }
+
+  /** The sentences and texts of the script, and the errors of Zeppelin. */
+  String notices() throws IOException, InterruptedException {
+    return ask(
+        "[...document.querySelectorAll('#cluster-banner, #cluster-banner textarea,"
+            + " .bootstrap-dialog, .ant-notification-notice, .ant-modal')]"
+            + ".map(each => each.value ?? each.textContent).join('')");
+  }
+
+  void awaitNotice(String part) throws Exception {
+    await("the notice " + part, this::notices, text -> text.contains(part));
+  }
+
+  /** Waits for so many further heartbeats of a ready server. */
+  void awaitHeartbeats(int count) throws Exception {
+    int end = count("probe.beats.ready") + count;
+    await("heartbeats", () -> count("probe.beats.ready"), beats -> beats >= end);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  @Override
+  public void close() throws IOException {
+    browser.close();
+  }
+}

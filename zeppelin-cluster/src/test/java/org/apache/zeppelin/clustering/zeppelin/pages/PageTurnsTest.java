@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.pages;
+
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import java.util.List;
+import java.util.HashMap;
+import com.google.gson.Gson;
+import org.junit.Before;
+import org.apache.zeppelin.notebook.Note;
+import java.util.Map;
+import org.junit.Test;
+import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import java.util.stream.Collectors;
+import java.util.concurrent.ExecutorService;
+import java.io.IOException;
+import com.google.gson.JsonObject;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.junit.After;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import java.util.Optional;
+import static org.junit.Assert.assertFalse;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assert.assertEquals;
+import static org.mockito.Mockito.doAnswer;
+/** Handles messages as the router does, with a storage that keeps only what was saved. */
+public class PageTurnsTest {
+  private static final String ID = "NOTE";
+
+  private final NoteOwners owners = mock(NoteOwners.class);
+  private final LocalNotes notes = mock(LocalNotes.class);
+  private final DelayedSaves saves = new DelayedSaves(owners, notes, mock(ExecutorService.class));
+  private final List<String> receipts = new CopyOnWriteArrayList<>();
+  private Map<String, Object> stored = Map.of();
+  private Note note;
+  private boolean session = true;
+  private String user = "ann";
+  private final PageTurns turns = new PageTurns(id -> Optional.of(note), owners, saves, () -> session);
+
+  @Before
+  public void own() throws IOException {
+    when(owners.owns(ID)).thenReturn(true);
+    when(owners.keeps(ID)).thenReturn(true);
+    when(notes.listed(ID)).thenReturn(true);
+    doAnswer(call -> {
+      Runnable recorded = turns.saveBegins(note);
+      stored = Map.copyOf(note.getInfo());
+      recorded.run();
+      return null;
+    }).when(notes).save(ID);
+    changeOwner();
+    assertEquals(0, open(1));
+  }
+
+  @After
+  public void close() {
+    saves.close();
+  }
+
+  private void changeOwner() {
+    Paragraph paragraph = mock(Paragraph.class);
+    when(paragraph.getText()).thenReturn("theirs");
+    note = mock(Note.class);
+    when(note.getId()).thenReturn(ID);
+    when(note.getInfo()).thenReturn(new HashMap<>(stored));
+    when(note.getParagraph("p")).thenReturn(paragraph);
+  }
+
+  private boolean admit(String operation, String mark) throws IOException {
+    receipts.clear();
+    return turns.begin(Mark.parse(mark), operation, receipts::add) && turns.admit(ID, user, Optional.of("p"), true);
+  }
+
+  private List<String> told(String field) {
+    return receipts.stream()
+        .map(text -> new Gson().fromJson(text, JsonObject.class).getAsJsonObject("data"))
+        .map(data -> data.get(field).getAsString())
+        .collect(Collectors.toList());
+  }
+
+  /** Returns the number of the last saved change. */
+  private int open(int round) throws IOException {
+    assertTrue(admit("GET_NOTE", "open page " + round + " " + round));
+    int saved = Integer.parseInt(told("saved").get(0));
+    turns.end();
+    return saved;
+  }
+
+  private void type(String mark) throws IOException {
+    assertTrue(admit("PATCH_PARAGRAPH", mark));
+    turns.executed();
+    saves.changed(ID);
+    turns.end();
+  }
+
+  @Test
+  public void typedTextCountsAsSavedOnlyAfterItsSave() throws IOException {
+    type("change page 1 2");
+    assertEquals(List.of("done"), told("outcome"));
+    saves.flush(ID);
+    assertEquals(List.of("done", "saved"), told("outcome"));
+    type("change page 1 3");
+    when(owners.keeps(ID)).thenReturn(false);
+    saves.flush(ID);
+    assertEquals(List.of("done", "failed"), told("outcome"));
+    changeOwner();
+    assertEquals(2, open(4));
+  }
+
+  @Test
+  public void openingSavesWhatItReports() throws IOException {
+    type("change page 1 2");
+    assertEquals(2, open(3));
+    changeOwner();
+    assertEquals(2, open(4));
+  }
+
+  @Test
+  public void lateAndRepeatedChangesAreNotExecuted() throws IOException {
+    open(3);
+    assertFalse(admit("INSERT_PARAGRAPH", "change page 1 2"));
+    assertFalse(admit("GET_NOTE", "open page 1 1"));
+    type("change page 3 4");
+    assertFalse(admit("PATCH_PARAGRAPH", "change page 3 4"));
+    changeOwner();
+    assertFalse(admit("INSERT_PARAGRAPH", "change page 3 5"));
+    assertEquals(List.of("again"), told("outcome"));
+  }
+
+  @Test
+  public void roundDoesNotBeginDuringAChangeOfItsPage() throws Exception {
+    assertTrue(admit("INSERT_PARAGRAPH", "change page 1 2"));
+    FutureTask<Boolean> opening = new FutureTask<>(() -> admit("GET_NOTE", "open page 3 3"));
+    new Thread(opening).start();
+    assertFalse(opening.get());
+  }
+
+  @Test
+  public void runsAreRecordedBeforeTheyBegin() throws IOException {
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
+    notes.save(ID);
+    changeOwner();
+    assertEquals(2, open(3));
+    assertTrue(admit("RUN_ALL_PARAGRAPHS", "change page 3 4"));
+    changeOwner();
+    assertEquals(4, open(5));
+  }
+
+  @Test
+  public void runWhoseSaveFailsIsSentAgain() throws IOException {
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
+    turns.saveBegins(note);
+    assertTrue(turns.failed("disk full"));
+    assertEquals(List.of("again"), told("outcome"));
+    assertEquals(0, open(3));
+  }
+
+  @Test
+  public void textThatThePageHasNotSeenIsNotOverwritten() throws IOException {
+    assertFalse(admit("COMMIT_PARAGRAPH", "change page 1 2 " + TextDigest.of("old") + " x"));
+    assertEquals(List.of("theirs"), told("text"));
+    assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 3 " + TextDigest.of("theirs") + " x"));
+  }
+
+  @Test
+  public void refusalIsFinalOnlyWithAMajority() throws IOException {
+    for (String outcome : List.of("refused", "failed")) {
+      assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 2"));
+      session = outcome.equals("refused");
+      turns.answered("AUTH_INFO");
+      turns.executed();
+      turns.end();
+      assertEquals(List.of(outcome), told("outcome"));
+    }
+  }
+
+  @Test
+  public void anotherUserCannotEndTheRoundOfAPage() throws IOException {
+    user = "eve";
+    open(99);
+    user = "ann";
+    assertTrue(admit("INSERT_PARAGRAPH", "change page 1 2"));
+  }
+
+  @Test
+  public void noteKeepsTheNumbersOfItsLastPages() throws IOException {
+    for (int page = 0; page < 100; page++) {
+      user = "user" + page;
+      open(1);
+      type("change page 1 2");
+    }
+    saves.flush(ID);
+    assertEquals(PageLedger.SAVED_PAGES, stored.get(PageTurns.RECEIPTS).toString().split(" ").length);
+    changeOwner();
+    assertEquals(2, open(3));
+  }
+
+  @Test
+  public void otherClientsGetNoReceipts() throws IOException {
+    session = false;
+    assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 99999999999999999999"));
+    assertFalse(turns.failed("no majority"));
+    assertEquals(List.of(), receipts);
+  }
+}
