@@ -26,6 +26,15 @@ usage: dev/cluster.sh COMMAND [OPTION]...
   resume N      continue server N (SIGCONT)
   logs N        show the end of server N's log
 
+after "up --machines":
+  unplug N      lose all packets from and to machine N; no sender gets an error
+  plug N        deliver them again
+  power-off N   end all processes of machine N; it sends no further packet, not even a reset
+  boot N        start machine N and its server after power-off, with its disk and an empty /tmp
+  fsync N MILLIS|hang     delay each fsync on machine N, until 0 or the next boot; needs gcc
+  memory N MIB|unlimited  limit the memory of machine N, also after a boot; needs cgroup v1
+  run N TEXT    run TEXT with bash on machine N, as the user of the server
+
 for every command:
   --dir DIR        folder for all files of this cluster (default: target/cluster)
 for up:
@@ -51,8 +60,13 @@ for up:
                    processes is Bn; each JVM must be able to resolve them (default: the address)
   --netns NAME     server n and its interpreter processes run in the network namespace NAMEn of
                    ip-netns(8)
+  --machines       server n runs on a simulated machine with the address 198.18.S.n, and its own
+                   network, process table, host name, /etc/hosts, /tmp and ordinary user; needs
+                   root. Its disk /var/lib/zeppelin is DIR/nN. Put files that settings name into
+                   DIR/shared, which has the same path on all machines
+  --subnet S       with --machines: 0 to 255 (default: that of the earlier cluster, or a free one)
   --fresh          first delete the files of an earlier cluster in DIR
-for up and start (a later start does not remember them; both may be repeated):
+for up and start, --env also for boot (a later start does not remember them; both may be repeated):
   --env NAME=VALUE  environment variable of the servers, which inherit no ZEPPELIN_ variable
   --cgroup DIR      the servers and their interpreter processes run in this control group
 for down:
@@ -68,12 +82,14 @@ for logs:
 ZEPPELIN_MEM (default -Xmx512m) and ZEPPELIN_JAVA_OPTS set the JVM options of the servers.
 ZEPPELIN_INTP_MEM (default -Xmx256m) and ZEPPELIN_INTP_JAVA_OPTS set those of the interpreter
 processes. {n} in the two _OPTS is replaced by the number of the server.
-If CLUSTER_TURNS names a file, up, start and add lock it, so that one start runs at a time.
+If CLUSTER_TURNS names a file, up, start, boot and add lock it, so that one start runs at a time.
 USAGE
 }
 
 # shellcheck source=dev/common.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
+# shellcheck source=dev/machine/servers.sh
+source "$root/dev/machine/servers.sh"
 
 own_home=$root/dev/home/target/zeppelin
 
@@ -88,6 +104,8 @@ plain=false
 hosts=''
 names=''
 netns=''
+machines=false
+subnet=''
 fresh=false
 json=false
 kill=false
@@ -101,6 +119,7 @@ start_seconds=180
 
 # ---- The files of a cluster: DIR/cluster (options of "up"), DIR/module, DIR/interpreter,
 # DIR/notebook (with --shared-storage or --plain) and DIR/nN (all other files of server N).
+# With --machines also DIR/machines (their state), DIR/archive and DIR/shared.
 
 server_dir() {
   printf '%s/n%d' "$dir" "$1"
@@ -120,6 +139,10 @@ service_port() {
 
 # Prints the address on which server N listens.
 address() {
+  if $machines; then
+    printf '198.18.%d.%d' "$subnet" "$1"
+    return
+  fi
   local all
   IFS=, read -r -a all <<<"$hosts"
   printf '%s' "${all[$1 - 1]:-127.0.0.1}"
@@ -129,7 +152,7 @@ address() {
 host() {
   if [[ -n $names ]]; then
     printf '%s%d' "${names%,*}" "$1"
-  elif [[ -n $hosts ]]; then
+  elif [[ -n $hosts ]] || $machines; then
     address "$1"
   else
     printf localhost
@@ -148,6 +171,7 @@ process_host() {
 save_cluster() {
   printf '%s\n' "servers=$servers" "port=$port" "zeppelin=$zeppelin" "plain=$plain" \
     "hosts=$hosts" "names=$names" "netns=$netns" >"$dir/cluster"
+  ! $machines || printf 'subnet=%d\n' "$subnet" >>"$dir/cluster"
 }
 
 load_cluster() {
@@ -163,6 +187,7 @@ load_cluster() {
       hosts) hosts=$value ;;
       names) names=$value ;;
       netns) netns=$value ;;
+      subnet) machines=true subnet=$value ;;
       *) fail "$dir/cluster has an unknown entry '$key': delete $dir" ;;
     esac
   done <"$dir/cluster"
@@ -269,6 +294,7 @@ port_taken() {
 
 # True if server N answers requests, also if it requires a login.
 answers() {
+  is_reachable "$1" || return 1
   # With TLS or a context path, only the port is checked.
   if grep -qsE '>zeppelin\.(ssl|server\.context\.path)<' "$(server_dir "$1")/conf/zeppelin-site.xml"; then
     port_taken "$(address "$1")" "$(http_port "$1")"
@@ -285,7 +311,9 @@ answers() {
 
 server_state() {
   local pid
-  if ! pid=$(server_pid "$1"); then
+  if ! is_reachable "$1"; then
+    machine state "$1"
+  elif ! pid=$(server_pid "$1"); then
     printf stopped
   elif [[ $(process_field "$pid" state) == [Tt] ]]; then
     printf paused
@@ -312,6 +340,7 @@ escape_xml() {
 write_site() {
   local n=$1 here option key addresses='' i
   here=$(server_dir "$n")
+  ! $machines || here=$machine_disk
   settings=(
     [zeppelin.server.addr]=$(address "$n")
     [zeppelin.server.port]=$(http_port "$n")
@@ -326,6 +355,17 @@ write_site() {
   )
   settings[zeppelin.war]=$(find_war 'zeppelin-web-[0-9]*.war')
   settings[zeppelin.angular.war]=$(find_war 'zeppelin-web-angular*.war')
+  if $machines; then
+    for key in zeppelin.war zeppelin.angular.war; do
+      settings[$key]=$machine_home/${settings[$key]##*/}
+    done
+    settings[zeppelin.interpreter.dir]=$machine_home/interpreter
+    # By default, newer releases accept browsers from localhost only.
+    settings[zeppelin.server.allowed.origins]='*'
+    # Outside of loopback, a server does not start without authentication.
+    $plain || [[ ${set_options[*]-} =~ zeppelin\.cluster\.(insecure|tls\.) ]] ||
+      settings[zeppelin.cluster.secret.file]=$dir/shared/secret
+  fi
   if ! $plain; then
     for ((i = 1; i <= servers; i++)); do
       addresses+=${addresses:+,}$(host "$i"):$(raft_port "$i")
@@ -358,7 +398,7 @@ write_site() {
         "$(escape_xml "$key")" "$(escape_xml "${settings[$key]}")"
     done < <(printf '%s\n' "${!settings[@]}" | LC_ALL=C sort)
     printf '</configuration>\n'
-  } >"$here/conf/zeppelin-site.xml"
+  } >"$(server_dir "$n")/conf/zeppelin-site.xml"
 }
 
 # Prints the web interface of the release, or a page that says that it has none.
@@ -380,6 +420,7 @@ prepare_server() {
   rm -f -- "$here/conf/shiro.ini"
   [[ -z $shiro ]] || cp -- "$shiro" "$here/conf/shiro.ini"
   write_site "$n"
+  ! $machines || boot_machine "$n"
 }
 
 # ---- Start of the servers.
@@ -393,6 +434,10 @@ is_built_in() {
 }
 
 start_server() {
+  if $machines; then
+    start_on_machine "$1"
+    return
+  fi
   local n=$1 here java=java class_path log options=() variable pid within=() module group
   here=$(server_dir "$n")
   [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
@@ -447,7 +492,7 @@ await_servers() {
     waiting=()
     for n in "$@"; do
       case $(server_state "$n") in
-        stopped)
+        stopped | off)
           explain "$n"
           say "server $n ended during its start: see its log above"
           return 1
@@ -501,6 +546,13 @@ up() {
   fi
   is_number servers "$servers" 1 99
   is_number port "$port" 1024 63000
+  if $machines; then
+    [[ -z $hosts$names$netns${cgroups[*]-} ]] ||
+      fail "machines have their own addresses and groups: omit --hosts, --names, --netns and --cgroup"
+    "$root/dev/machine.sh" check
+  elif [[ -n $subnet ]]; then
+    fail "--subnet $subnet: it needs --machines"
+  fi
   local named=()
   [[ -z $hosts ]] || IFS=, read -r -a named <<<"$hosts"
   [[ -z $hosts ]] || ((${#named[@]} == servers)) ||
@@ -517,7 +569,7 @@ up() {
   mkdir -p -- "$dir"
   dir=$(cd -- "$dir" && pwd)
   prepare_dir
-  require_free_ports
+  $machines || require_free_ports
   # Also needed with --zeppelin, for the sample interpreter.
   [[ -x $own_home/bin/interpreter.sh && -d $own_home/interpreter/sample ]] ||
     maven 'Assembling Zeppelin 0.10.0' -pl dev/sample-interpreter,dev/home
@@ -545,6 +597,10 @@ up() {
       cp -- "${jar#*:}" "$dir/module/${jar%%:*}/zeppelin-cluster.jar"
     done
   fi
+  if $machines; then
+    prepare_machines
+    trap 'remove_machines "$subnet"' EXIT
+  fi
   save_cluster
   printf '%s\n' ${set_options[@]+"${set_options[@]}"} >"$dir/options"
   say "Starting $servers servers in $dir"
@@ -560,7 +616,7 @@ up() {
     down
     exit 1
   fi
-  trap - INT TERM
+  trap - INT TERM EXIT
   status
 }
 
@@ -583,20 +639,28 @@ link_interpreters() {
 # Fails if DIR contains a running cluster, or files of a cluster with other options.
 prepare_dir() {
   [[ -f $dir/cluster ]] || return 0
-  local wanted=$servers:$port:$plain key value n had=''
+  local wanted=$servers:$port:$plain key value n had='' had_subnet=''
   while IFS='=' read -r key value; do
     case $key in
       servers) had=$value ;;
       port | plain) had+=:$value ;;
+      subnet) had_subnet=$value ;;
     esac
   done <"$dir/cluster"
   for ((n = 1; n <= ${had%%:*}; n++)); do
     ! server_pid "$n" >/dev/null ||
       fail "server $n of the cluster in $dir is running: stop it with 'down', or use another --dir"
   done
+  [[ -z $had_subnet ]] || remove_machines "$had_subnet"
   if $fresh; then
     rm -rf -- "$dir"/n[0-9]* "$dir"/{notebook,interpreter,module,cluster,options}
+    [[ -z $had_subnet ]] || rm -rf -- "$dir"/{machines,archive}
   else
+    # The ids of the servers contain their addresses.
+    ! $machines || subnet=${subnet:-${had_subnet:-new}}
+    [[ $subnet == "$had_subnet" ]] ||
+      fail "$dir has a cluster with other addresses: give --machines and --subnet as before, or" \
+        "delete it with --fresh"
     [[ $had == "$wanted" ]] ||
       fail "$dir has a cluster with servers:port:plain $had, not $wanted: delete it with --fresh," \
         "or choose another --dir"
@@ -631,6 +695,7 @@ down() {
   for ((n = 1; n <= servers; n++)); do
     rm -f -- "$(server_dir "$n")/pid"
   done
+  ! $machines || remove_machines "$subnet"
 }
 
 status() {
@@ -690,7 +755,7 @@ add() {
   n=$((servers + 1))
   local p taken=()
   for p in "$(http_port "$n")" "$(raft_port "$n")" "$(service_port "$n")"; do
-    ! port_taken "$(address "$n")" "$p" || taken+=("$p")
+    $machines || ! port_taken "$(address "$n")" "$p" || taken+=("$p")
   done
   ((${#taken[@]} == 0)) || fail "another program uses port ${taken[*]}: stop it"
   servers=$n
@@ -723,6 +788,8 @@ stop_server() {
 }
 
 start_again() {
+  ! $machines || [[ -z ${cgroups[*]-} ]] || fail "machines have their own groups: omit --cgroup"
+  is_reachable "$1" || fail "machine $1 is $(machine state "$1"): use 'boot' or 'plug'"
   ! server_pid "$1" >/dev/null || fail "server $1 is already running: see 'status'"
   # After a kill, the ports stay in use until the last thread of the process has ended.
   local deadline=$((SECONDS + 5))
@@ -753,13 +820,14 @@ is_number() {
 }
 
 main() {
-  local command=${1:-} n=''
-  if [[ -n ${CLUSTER_TURNS:-} && $command =~ ^(up|start|add)$ ]]; then
+  local command=${1:-} n='' value=''
+  if [[ -n ${CLUSTER_TURNS:-} && $command =~ ^(up|start|boot|add)$ ]]; then
     # --close: the servers must not inherit the lock.
     exec flock --close "$CLUSTER_TURNS" env -u CLUSTER_TURNS "$BASH" "${BASH_SOURCE[0]}" "$@"
   fi
   case $command in
     up | down | status | start | stop | drain | undrain | add | remove | lead | kill | pause | resume | logs) shift ;;
+    unplug | plug | power-off | boot | fsync | memory | run) shift ;;
     -h | --help | help)
       usage
       exit 0
@@ -774,7 +842,7 @@ main() {
     case $command:$1 in
       drain:--wait | *:--dir | up:--servers | up:--port | up:--zeppelin | up:--shiro | up:--set | \
         up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module | \
-        up:--env | start:--env | up:--cgroup | start:--cgroup)
+        up:--subnet | boot:--env | up:--env | start:--env | up:--cgroup | start:--cgroup)
         (($# > 1)) || fail "$1 needs a value"
         ;;
     esac
@@ -792,8 +860,13 @@ main() {
       up:--hosts) hosts=$2 && shift ;;
       up:--names) names=$2 && shift ;;
       up:--netns) netns=$2 && shift ;;
+      up:--machines) machines=true ;;
+      up:--subnet)
+        [[ $2 == 0 ]] || is_number --subnet "$2" 0 255
+        subnet=$2 && shift
+        ;;
       up:--fresh) fresh=true ;;
-      up:--env | start:--env)
+      up:--env | start:--env | boot:--env)
         [[ $2 == [A-Za-z_]*=* ]] || fail "--env $2: it should be NAME=VALUE"
         variables+=("$2") && shift
         ;;
@@ -809,7 +882,13 @@ main() {
         [[ $2 =~ ^[1-9][0-9]{0,5}$ ]] || fail "--wait is '$2': it must be a number of seconds"
         wait_seconds=$2 && shift
         ;;
-      stop:[0-9]* | remove:[0-9]* | lead:[0-9]* | drain:[0-9]* | undrain:[0-9]* | start:[0-9]* | kill:[0-9]* | pause:[0-9]* | resume:[0-9]* | logs:[0-9]*)
+      fsync:[0-9]* | memory:[0-9]* | run:[0-9]*)
+        [[ -z $n && $# -gt 1 && $2 != --* ]] ||
+          fail "$command takes one server and one value: see 'dev/cluster.sh help'"
+        n=$1 value=$2 && shift
+        ;;
+      unplug:[0-9]* | plug:[0-9]* | power-off:[0-9]* | boot:[0-9]* | \
+        stop:[0-9]* | remove:[0-9]* | lead:[0-9]* | drain:[0-9]* | undrain:[0-9]* | start:[0-9]* | kill:[0-9]* | pause:[0-9]* | resume:[0-9]* | logs:[0-9]*)
         [[ -z $n ]] || fail "$command takes one server, but $n and $1 are given"
         n=$1
         ;;
@@ -826,6 +905,9 @@ main() {
   fi
   load_cluster
   case $command in
+    unplug | plug | power-off | boot | fsync | memory | run)
+      $machines || fail "$command needs machines: start the cluster with 'up --machines'"
+      ;&
     start | stop | drain | undrain | remove | lead | kill | pause | resume | logs)
       [[ -n $n ]] || fail "$command needs the number of a server"
       is_number "the server" "$n" 1 "$servers"
@@ -843,6 +925,13 @@ main() {
     pause) signal STOP "$n" ;;
     resume) signal CONT "$n" ;;
     logs) logs "$n" ;;
+    unplug | plug | power-off) machine "$command" "$n" ;;
+    fsync | memory) machine "$command" "$n" "$value" ;;
+    run) on_machine "$n" bash -c "$value" ;;
+    boot)
+      boot_machine "$n"
+      start_again "$n"
+      ;;
   esac
 }
 

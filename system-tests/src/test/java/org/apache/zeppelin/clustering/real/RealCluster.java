@@ -3,7 +3,9 @@ package org.apache.zeppelin.clustering.real;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.zeppelin.clustering.chaos.Shell;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /**
@@ -56,6 +59,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   private final Path dir;
   private final Map<String, String> environment;
 
+  /** The address of a machine without its last number; empty for servers without machines. */
+  private volatile String subnet = "";
+
   private RealCluster(
       Path dir, int port, Map<Integer, String> cookies, Map<String, String> environment) {
     super(port, cookies, () -> LogExcerpts.of(dir));
@@ -74,6 +80,44 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       Path dir, int servers, Map<String, String> environment, String... options)
       throws IOException, InterruptedException {
     return plan(dir, servers, environment).up(servers, options);
+  }
+
+  /** Starts each server on its own machine, with {@code --machines}. See {@link #hasMachines}. */
+  public static RealCluster onMachines(Path dir, int servers, String... options)
+      throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(List.of(options));
+    all.add("--machines");
+    return up(dir, servers, all.toArray(new String[0]));
+  }
+
+  /** True if this user can create machines on this host, which needs root. */
+  public static boolean hasMachines() {
+    try {
+      return Shell.works(machineScript(), "check");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("Interrupted during the check for machines", e);
+    }
+  }
+
+  /** The path of {@code dev/machine.sh}. */
+  public static String machineScript() {
+    return Path.of(System.getProperty("cluster.script")).resolveSibling("machine.sh").toString();
+  }
+
+  @Override
+  public String url(int server) {
+    return "http://" + host(server) + ":" + (port + server - 1);
+  }
+
+  /** The id of the server in the cluster. Not for servers with {@code --hosts}. */
+  public String id(int server) {
+    return host(server) + ":" + raftPort(server);
+  }
+
+  /** The address of the server's machine, or localhost. */
+  String host(int server) {
+    return subnet.isEmpty() ? "localhost" : subnet + server;
   }
 
   /** Chooses the ports, and starts nothing. */
@@ -103,6 +147,10 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     StartedClusters.add(dir, this::close);
     try {
       script(command.toArray(new String[0]));
+      if (command.contains("--machines")) {
+        String first = URI.create(status(1).get("url").getAsString()).getHost();
+        subnet = first.substring(0, first.lastIndexOf('.') + 1);
+      }
     } catch (IOException e) {
       try {
         close();
@@ -185,13 +233,20 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** Logs a user in at the first servers. The returned object sends its requests as this user. */
   RealCluster as(int servers, String userName, String password)
       throws IOException, InterruptedException {
-    return new RealCluster(dir, port, logIn(servers, userName, password), environment);
+    RealCluster user = new RealCluster(dir, port, logIn(servers, userName, password), environment);
+    user.subnet = subnet;
+    return user;
   }
 
   /** The process id of the server. */
   long pid(int server) throws IOException, InterruptedException {
+    return status(server).get("pid").getAsLong();
+  }
+
+  /** The entry of the server in {@code cluster.sh status --json}. */
+  JsonObject status(int server) throws IOException, InterruptedException {
     JsonArray servers = new Gson().fromJson(script("status", "--json"), JsonArray.class);
-    return servers.get(server - 1).getAsJsonObject().get("pid").getAsLong();
+    return servers.get(server - 1).getAsJsonObject();
   }
 
   /** The note files that the process of the server has open. Linux only. */

@@ -1,0 +1,132 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The part of dev/cluster.sh that installs and starts servers on the machines of dev/machine.sh.
+# shellcheck disable=SC2154 # dev/cluster.sh sets the variables
+
+# Paths on each machine. The disk is DIR/nN of the host.
+machine_home=/opt/zeppelin
+machine_disk=/var/lib/zeppelin
+machine_archive=/opt/zeppelin-cluster
+
+# machine COMMAND N [ARGUMENT]...
+machine() {
+  "$root/dev/machine.sh" "$1" "$dir/machines/$2" "${@:3}"
+}
+
+# Prints UID:GID. A user namespace, as that of chaos without root, has only one user.
+machine_user() {
+  if grep -qsE ' 1$' /proc/self/uid_map; then
+    printf 0:0
+  else
+    printf 1000:1000
+  fi
+}
+
+java_home() {
+  local java
+  java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") ||
+    fail "java not found: install JDK 17, or set JAVA_HOME"
+  java=$(readlink -f -- "$java")
+  printf '%s' "${java%/bin/java}"
+}
+
+# on_machine N [NAME=VALUE]... COMMAND...: runs a command as the user, on the disk.
+on_machine() {
+  local java
+  java=$(java_home)
+  machine run "$1" env -i -C "$machine_disk" "PATH=$java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin" \
+    "JAVA_HOME=$java" HOME=/home/zeppelin USER=zeppelin LANG=C.UTF-8 "${@:2}"
+}
+
+prepare_machines() {
+  rm -rf -- "$dir/archive"
+  mkdir -p -- "$dir"/{archive,shared}
+  [[ -f $dir/shared/secret ]] || (umask 077 && head -c 32 /dev/urandom | base64 >"$dir/shared/secret")
+  if ! $plain && ! is_built_in; then
+    local archive
+    find_module
+    archive=$root/distribution/target/$(basename -- "$module" .jar)-bin.tar.gz
+    [[ -f $archive ]] || maven 'Building the archive'
+    tar -xzf "$archive" --no-same-owner --strip-components=1 -C "$dir/archive"
+  fi
+  subnet=$("$root/dev/machine.sh" add-subnet "$dir" "$subnet")
+}
+
+boot_machine() {
+  local n=$1 here path mounts i java
+  here=$(server_dir "$n")
+  java=$(java_home)
+  mounts=(
+    --layer "$zeppelin" "$machine_home" --layer "$dir/archive" "$machine_archive"
+    --bind "$root/dev/home/src/main/zeppelin/war" "$machine_home/war"
+    --bind "$here" "$machine_disk" --bind "$here/tmp" /tmp
+    --bind "$dir/notebook" "$dir/notebook" --bind "$dir/shared" "$dir/shared"
+  )
+  for path in "$dir"/interpreter/*; do
+    mounts+=(--layer "$path" "$machine_home/interpreter/${path##*/}")
+  done
+  for path in "$root"/dev/machine/bin/*; do
+    [[ -f $zeppelin/bin/${path##*/} ]] || mounts+=(--bind "$path" "$machine_home/bin/${path##*/}")
+  done
+  [[ $(machine state "$n") == off ]] || fail "machine $n is already on: use 'start' or 'power-off'"
+  rm -rf -- "$here/tmp"
+  mkdir -m 1777 -- "$here/tmp"
+  # A later limit counts only memory that was allocated in the group. Without cgroup v1, the
+  # command "memory" reports the error.
+  [[ -d $dir/machines/$n/cgroup ]] || machine memory "$n" unlimited 2>/dev/null || true
+  JAVA_HOME=$java machine boot "$n" "machine$n" "$(address "$n")" "$(machine_user)" "${mounts[@]}"
+  for ((i = 1; i <= servers; i++)); do
+    ((i == n)) || printf '%s machine%d\n' "$(address "$i")" "$i"
+  done | machine run-as-root "$n" tee -a /etc/hosts >/dev/null
+}
+
+# The jar in the archive is replaced, because of --module and of builds that leave out the archive.
+install_on_machine() {
+  local jar=$dir/module/$1/zeppelin-cluster.jar said
+  [[ -f $jar ]] || jar=$dir/module/zeppelin-cluster.jar
+  said=$(machine run-as-root "$1" bash -ec "cat >$machine_archive/lib/zeppelin-cluster-*.jar
+    $machine_archive/bin/install.sh --no-verify --conf $machine_disk/conf $machine_home" \
+    <"$jar" 2>&1) || fail "cannot install the module on machine $1: $said"
+}
+
+start_on_machine() {
+  local n=$1 here name=zeppelin-n$1-machine$1 start pid
+  local options=${ZEPPELIN_JAVA_OPTS:-} intp_options=${ZEPPELIN_INTP_JAVA_OPTS:-}
+  here=$(server_dir "$n")
+  $plain || is_built_in || install_on_machine "$n"
+  ln -sf -- "$name.log" "$here/logs/zeppelin.log"
+  ln -sf -- "$name.out" "$here/logs/console.log"
+  touch -- "$here/logs/$name.out"
+  # After a boot, another process can have this pid, and the daemon script would start nothing.
+  rm -f -- "$here/run/$name.pid"
+  # Tests write files as root. Running processes can delete files meanwhile.
+  chown -Rf --from=0 "$(machine_user)" "$here" "$dir"/{notebook,shared} || true
+  start="$machine_home/bin/zeppelin-daemon.sh start"
+  [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
+    start="$machine_home/bin/zeppelin.sh & echo \$! >run/$name.pid"
+  # await_servers reports a failed start, with the log.
+  on_machine "$n" "ZEPPELIN_HOME=$machine_home" "ZEPPELIN_CONF_DIR=$machine_disk/conf" \
+    "ZEPPELIN_LOG_DIR=$machine_disk/logs" "ZEPPELIN_PID_DIR=$machine_disk/run" \
+    "ZEPPELIN_IDENT_STRING=n$n" "ZEPPELIN_MEM=${ZEPPELIN_MEM:--Xmx512m}" \
+    "ZEPPELIN_JAVA_OPTS=${options//'{n}'/$n}" "ZEPPELIN_INTP_MEM=${ZEPPELIN_INTP_MEM:--Xmx256m}" \
+    "ZEPPELIN_INTP_JAVA_OPTS=-Dzeppelin.cluster.dev=$dir ${intp_options//'{n}'/$n}" \
+    "${variables[@]}" setsid --wait bash -c "$start" </dev/null >>"$here/logs/$name.out" 2>&1 ||
+    return 0
+  pid=$(machine pid "$n" "$(<"$here/run/$name.pid")") || return 0
+  printf '%d %s\n' "$pid" "$(process_field "$pid" start || printf 0)" >"$here/pid"
+}
+
+# A connection to a machine that is off or unplugged would wait for minutes.
+is_reachable() {
+  ! $machines || [[ $(machine state "$1") == on ]]
+}
+
+# remove_machines SUBNET
+remove_machines() {
+  local path
+  for path in "$dir"/machines/*; do
+    machine remove "${path##*/}"
+  done
+  "$root/dev/machine.sh" remove-subnet "$dir" "$1"
+}
