@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.real.TypingBench;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.real.BusyBench;
 import org.apache.zeppelin.clustering.real.CostBench;
@@ -19,6 +18,7 @@ import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
 import org.apache.zeppelin.clustering.real.TreeBench;
+import org.apache.zeppelin.clustering.real.TypingBench;
 import org.apache.zeppelin.clustering.real.WarmBench;
 
 /** Entry point of dev/bench.sh, whose --help describes the benchmarks. */

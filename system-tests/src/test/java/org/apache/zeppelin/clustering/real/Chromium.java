@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.util.stream.Collectors;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /** Chromium without a window, for tests of web pages. It is controlled through chromedriver. */
@@ -127,7 +127,9 @@ final class Chromium implements AutoCloseable {
   void press(String keys) throws IOException, InterruptedException {
     List<Object> actions = new ArrayList<>();
     for (char key : keys.toCharArray()) {
-      actions.addAll(actions.size() / 2, List.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)));
+      actions.addAll(
+          actions.size() / 2,
+          List.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)));
     }
     perform(actions);
   }
@@ -138,19 +140,37 @@ final class Chromium implements AutoCloseable {
   }
 
   /** Sends a command of the Chrome DevTools Protocol. */
-  void devTools(String command, Map<String, ?> parameters) throws IOException, InterruptedException {
-    send("POST", "/session/" + session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+  void devTools(String command, Map<String, ?> parameters)
+      throws IOException, InterruptedException {
+    send(
+        "POST",
+        "/session/" + session + "/goog/cdp/execute",
+        Map.of("cmd", command, "params", parameters));
   }
 
-  /** @param bytesPerSecond -1 for no limit */
+  /**
+   * @param bytesPerSecond -1 for no limit
+   */
   void limitDownloads(int bytesPerSecond) throws IOException, InterruptedException {
     devTools("Network.enable", Map.of());
-    devTools("Network.emulateNetworkConditions",
-        Map.of("offline", false, "latency", 0, "downloadThroughput", bytesPerSecond, "uploadThroughput", -1));
+    devTools(
+        "Network.emulateNetworkConditions",
+        Map.of(
+            "offline",
+            false,
+            "latency",
+            0,
+            "downloadThroughput",
+            bytesPerSecond,
+            "uploadThroughput",
+            -1));
   }
 
   List<String> processIds() {
-    return driver.descendants().map(each -> String.valueOf(each.pid())).collect(Collectors.toList());
+    return driver
+        .descendants()
+        .map(each -> String.valueOf(each.pid()))
+        .collect(Collectors.toList());
   }
 
   private JsonElement send(String method, String path, Object body)

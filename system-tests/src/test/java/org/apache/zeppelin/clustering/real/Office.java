@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.util.List;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.concurrent.FutureTask;
-import java.nio.file.Files;
 import com.google.common.io.Closer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /** Three machines with logins, nginx and HAProxy in front of them, and users at browsers. */
 final class Office implements AutoCloseable {
@@ -39,27 +39,41 @@ final class Office implements AutoCloseable {
 
   static boolean isPossible() {
     return RealCluster.hasMachines()
-        && Stream.of("chromedriver", "nginx", "haproxy").allMatch(p -> LocalProgram.find(p).isPresent());
+        && Stream.of("chromedriver", "nginx", "haproxy")
+            .allMatch(p -> LocalProgram.find(p).isPresent());
   }
 
   void open() throws Exception {
     Path shiro = Files.createDirectories(dir).resolve("shiro.ini");
     Logins.writeShared(shiro);
     RealCluster servers =
-        RealCluster.onMachines(dir.resolve("cluster"), SERVERS, "--fresh", "--shiro", shiro.toString());
+        RealCluster.onMachines(
+            dir.resolve("cluster"), SERVERS, "--fresh", "--shiro", shiro.toString());
     parts.register(servers::close);
     cluster = servers.asSoonAsPossible(SERVERS, "ann", PASSWORDS.get("ann"));
     cluster.awaitOnline(SERVERS);
-    nginx = Balancer.nginx(LocalProgram.find("nginx").orElseThrow(), cluster, SERVERS, Files.createDirectories(dir.resolve("nginx")));
+    nginx =
+        Balancer.nginx(
+            LocalProgram.find("nginx").orElseThrow(),
+            cluster,
+            SERVERS,
+            Files.createDirectories(dir.resolve("nginx")));
     parts.register(nginx::close);
-    haproxy = Balancer.haproxy(LocalProgram.find("haproxy").orElseThrow(), cluster, SERVERS, Files.createDirectories(dir.resolve("haproxy")));
+    haproxy =
+        Balancer.haproxy(
+            LocalProgram.find("haproxy").orElseThrow(),
+            cluster,
+            SERVERS,
+            Files.createDirectories(dir.resolve("haproxy")));
     parts.register(haproxy::close);
   }
 
   /** The caller closes the browser. */
   Typist arrive(String user, Balancer balancer, boolean classic) throws Exception {
     Typist typist =
-        new Typist(cluster, user + (classic ? " classic" : " new") + (balancer == nginx ? " nginx" : " haproxy"));
+        new Typist(
+            cluster,
+            user + (classic ? " classic" : " new") + (balancer == nginx ? " nginx" : " haproxy"));
     try {
       typist.logIn(balancer.url(), classic, user, PASSWORDS.get(user));
       return typist;
@@ -95,13 +109,17 @@ final class Office implements AutoCloseable {
   }
 
   String savedText(int server, Typist typist) throws IOException, InterruptedException {
-    return cluster.paragraphOf(server, typist.note, typist.paragraphs.get(0)).get("text").getAsString();
+    return cluster
+        .paragraphOf(server, typist.note, typist.paragraphs.get(0))
+        .get("text")
+        .getAsString();
   }
 
   /** Waits until the pages and the note have all words of the team, each at its place. */
   void awaitAllWords(List<Typist> team, int server) throws Exception {
     Typist first = team.get(0);
-    String text = String.format(Typist.FORM, first.typed(), team.size() > 1 ? team.get(1).typed() : "");
+    String text =
+        String.format(Typist.FORM, first.typed(), team.size() > 1 ? team.get(1).typed() : "");
     for (Typist typist : team) {
       typist.awaitText(text);
       typist.leaveEditor();
@@ -125,8 +143,16 @@ final class Office implements AutoCloseable {
 
   void rollingRestart() throws Exception {
     // The last digit of a machine's address is its number.
-    String script = "'" + System.getProperty("cluster.script") + "' %s ${h##*.} --dir '" + dir.resolve("cluster") + "'";
-    command(1, "rolling-restart", "--command",
+    String script =
+        "'"
+            + System.getProperty("cluster.script")
+            + "' %s ${h##*.} --dir '"
+            + dir.resolve("cluster")
+            + "'";
+    command(
+        1,
+        "rolling-restart",
+        "--command",
         "h={host}; " + String.format(script, "stop") + " && " + String.format(script, "start"));
   }
 

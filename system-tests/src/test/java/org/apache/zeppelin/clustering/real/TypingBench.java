@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.figures.Report;
+
 /**
  * Measures the longest time without a save while a user types in Chromium and a server goes away. A
  * colleague has the note open, so the page sends each key. The rounds alternate between the web
@@ -56,10 +57,14 @@ public final class TypingBench {
     measure(DRAIN, first, next(first), () -> office.drain(first));
     office.undrain(first);
     int second = leader();
-    measure(STOP, second, second, () -> {
-      office.drain(second);
-      office.machine("stop", second);
-    });
+    measure(
+        STOP,
+        second,
+        second,
+        () -> {
+          office.drain(second);
+          office.machine("stop", second);
+        });
     bringBack("start", second);
     int third = next(leader());
     measure(CRASH, third, next(third), () -> office.machine("kill", third));
@@ -81,9 +86,14 @@ public final class TypingBench {
   }
 
   private int leader() throws Exception {
-    return office.cluster.await("a leader",
-        () -> office.cluster.servers(1).stream().map(server -> server.get("leader").getAsBoolean())
-            .collect(Collectors.toList()).indexOf(true) + 1,
+    return office.cluster.await(
+        "a leader",
+        () ->
+            office.cluster.servers(1).stream()
+                    .map(server -> server.get("leader").getAsBoolean())
+                    .collect(Collectors.toList())
+                    .indexOf(true)
+                + 1,
         number -> number > 0);
   }
 
@@ -101,10 +111,16 @@ public final class TypingBench {
     typist.ask("probe.saves = [performance.now()]");
     Office.typeDuring(List.of(typist), fault);
     int end = typist.count("probe.saves.length") + 30;
-    office.cluster.await("further saves", 60, 1, () -> {
-      typist.type(1);
-      return typist.count("probe.saves.length");
-    }, count -> count >= end);
-    return typist.count("Math.round(Math.max(...probe.saves.slice(1).map((time, i) => time - probe.saves[i])))");
+    office.cluster.await(
+        "further saves",
+        60,
+        1,
+        () -> {
+          typist.type(1);
+          return typist.count("probe.saves.length");
+        },
+        count -> count >= end);
+    return typist.count(
+        "Math.round(Math.max(...probe.saves.slice(1).map((time, i) => time - probe.saves[i])))");
   }
 }

@@ -1,25 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import com.google.gson.JsonObject;
-import java.util.Set;
-import org.junit.rules.TemporaryFolder;
-import org.junit.After;
-import org.junit.Test;
-import java.io.IOException;
-import org.junit.BeforeClass;
-import java.net.http.HttpClient;
-import org.junit.AfterClass;
-import java.util.HashSet;
-import org.junit.ClassRule;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
-import static org.junit.Assume.assumeTrue;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.After;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
 /**
  * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
  * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
@@ -123,7 +125,10 @@ public class TypingIT {
       List<String> ids = cluster.paragraphIds(server, team.get(0).note);
       assertEquals("paragraphs of " + team, 3 + team.size(), ids.size());
       for (Typist typist : team) {
-        assertEquals(ids.size(), typist.count("document.querySelectorAll('.monaco-editor[data-uri], .ace_editor[id]').length"));
+        assertEquals(
+            ids.size(),
+            typist.count(
+                "document.querySelectorAll('.monaco-editor[data-uri], .ace_editor[id]').length"));
       }
     }
   }
@@ -151,7 +156,10 @@ public class TypingIT {
     seatAll(2, 2);
     Office.typeDuring(ALL, () -> office.drain(2));
     for (Typist typist : ALL) {
-      typist.await("the move", () -> typist.count("probe.port()"), port -> port > 0 && port != cluster.port + 1);
+      typist.await(
+          "the move",
+          () -> typist.count("probe.port()"),
+          port -> port > 0 && port != cluster.port + 1);
     }
     repairs.add(() -> office.machine("start", 2));
     runAll();
@@ -189,7 +197,9 @@ public class TypingIT {
       office.machine("unplug", 2);
       office.machine("unplug", 3);
       runAll();
-      Office.typeDuring(ALL, () -> first.await("20 heartbeats", () -> first.count("probe.beats.cut"), n -> n >= end));
+      Office.typeDuring(
+          ALL,
+          () -> first.await("20 heartbeats", () -> first.count("probe.beats.cut"), n -> n >= end));
       for (Typist typist : ALL) {
         typist.awaitNotice(UNSAVED);
       }
@@ -205,7 +215,10 @@ public class TypingIT {
   public void changesWhoseAnswersAreLostAreNotRepeated() throws Exception {
     seatAll(2, 1);
     for (Typist typist : ALL) {
-      typist.await("the saves", () -> typist.ask("performance.now() - probe.saves.at(-1) < 500"), "false"::equals);
+      typist.await(
+          "the saves",
+          () -> typist.ask("performance.now() - probe.saves.at(-1) < 500"),
+          "false"::equals);
       typist.ask("probe.throttled = probe.wire.deaf = true");
     }
     // Only the first change of each page leaves it.
@@ -217,7 +230,10 @@ public class TypingIT {
     pair.get(0).run();
     try {
       cluster.await("the run", () -> office.runs(singles.get(0).note), runs -> runs == 1);
-      cluster.await("the insertion", () -> cluster.paragraphIds(1, singles.get(1).note), ids -> ids.size() == 4);
+      cluster.await(
+          "the insertion",
+          () -> cluster.paragraphIds(1, singles.get(1).note),
+          ids -> ids.size() == 4);
       repairs.add(() -> office.undrain(2));
       office.drain(2);
     } finally {
@@ -272,39 +288,57 @@ public class TypingIT {
   @Test
   public void bothTextsStayIfAColleagueHasChangedTheSameLine() throws Exception {
     for (Typist typist : singles) {
-      typeUnheard(typist, () -> cluster.put(1, "/notebook/" + typist.note + "/paragraph/" + typist.paragraphs.get(0),
-          Map.of("text", "%sample echo\ntheirs")));
+      typeUnheard(
+          typist,
+          () ->
+              cluster.put(
+                  1,
+                  "/notebook/" + typist.note + "/paragraph/" + typist.paragraphs.get(0),
+                  Map.of("text", "%sample echo\ntheirs")));
       typist.awaitNotice("Somebody else has changed the same lines");
-      typist.awaitText(typist.await("both texts", () -> office.savedText(1, typist),
-          text -> text.contains("theirs") && text.contains(typist.typed())));
+      typist.awaitText(
+          typist.await(
+              "both texts",
+              () -> office.savedText(1, typist),
+              text -> text.contains("theirs") && text.contains(typist.typed())));
     }
   }
 
   @Test
   public void nothingIsRepeatedWithoutTheRight() throws Exception {
     List<String> ann = List.of("ann");
-    Map<String, List<String>> rights = Map.of("owners", ann, "writers", ann, "runners", ann, "readers", List.of("eve"));
+    Map<String, List<String>> rights =
+        Map.of("owners", ann, "writers", ann, "runners", ann, "readers", List.of("eve"));
     try (Typist eve = office.arrive("eve", office.nginx, false)) {
-      assertRefusedAfter(eve, () -> cluster.put(1, "/notebook/" + eve.note + "/permissions", rights));
+      assertRefusedAfter(
+          eve, () -> cluster.put(1, "/notebook/" + eve.note + "/permissions", rights));
     }
   }
 
   @Test
   public void nothingIsRepeatedAfterALogout() throws Exception {
     try (Typist eve = office.arrive("eve", office.haproxy, false)) {
-      assertRefusedAfter(eve, () -> eve.browser.run("return fetch('/api/login/logout', {method: 'POST'}).then(a => a.status)"));
+      assertRefusedAfter(
+          eve,
+          () ->
+              eve.browser.run(
+                  "return fetch('/api/login/logout', {method: 'POST'}).then(a => a.status)"));
     }
   }
 
   private static void assertRefusedAfter(Typist typist, Office.Event event) throws Exception {
-    typeUnheard(typist, () -> {
-      typist.run();
-      event.happen();
-    });
+    typeUnheard(
+        typist,
+        () -> {
+          typist.run();
+          event.happen();
+        });
     typist.awaitNotice(typist.typed());
     typist.awaitHeartbeats(2);
     assertEquals(String.format(Typist.FORM, "", ""), office.savedText(1, typist));
-    assertEquals("READY", cluster.paragraphOf(1, typist.note, typist.paragraphs.get(1)).get("status").getAsString());
+    assertEquals(
+        "READY",
+        cluster.paragraphOf(1, typist.note, typist.paragraphs.get(1)).get("status").getAsString());
   }
 
   @Test
@@ -312,7 +346,8 @@ public class TypingIT {
     try (Typist eve = office.arrive("eve", office.nginx, true)) {
       office.seat(List.of(eve), 2, 1);
       eve.ask("probe.active = document.activeElement");
-      eve.ask("probe.wire.dispatchEvent(new MessageEvent('message', {data: '{\"op\":\"CLUSTER_RECEIPT\"}'}))");
+      eve.ask(
+          "probe.wire.dispatchEvent(new MessageEvent('message', {data: '{\"op\":\"CLUSTER_RECEIPT\"}'}))");
       eve.await("the whole note", () -> eve.ask("probe.active.isConnected"), "false"::equals);
       eve.awaitText(String.format(Typist.FORM, "", ""));
       eve.moveToLine(1);
@@ -367,10 +402,22 @@ public class TypingIT {
   private static String importLargeNote() throws Exception {
     List<Object> paragraphs = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      Map<String, String> config = Map.of("ballast", ("part " + i + " of ").repeat(i == 0 ? 0 : 1_000_001));
-      paragraphs.add(Map.of("id", "large" + i, "text", String.format(Typist.FORM, "", ""), "config", config, "status", "READY"));
+      Map<String, String> config =
+          Map.of("ballast", ("part " + i + " of ").repeat(i == 0 ? 0 : 1_000_001));
+      paragraphs.add(
+          Map.of(
+              "id",
+              "large" + i,
+              "text",
+              String.format(Typist.FORM, "", ""),
+              "config",
+              config,
+              "status",
+              "READY"));
     }
-    return cluster.post(1, "/notebook/import", Map.of("name", "large", "paragraphs", paragraphs)).getAsString();
+    return cluster
+        .post(1, "/notebook/import", Map.of("name", "large", "paragraphs", paragraphs))
+        .getAsString();
   }
 
   @Test
@@ -383,13 +430,16 @@ public class TypingIT {
     try {
       for (Balancer balancer : List.of(office.nginx, office.haproxy)) {
         Set<Boolean> kinds = new HashSet<>();
-        cluster.await("connections to several servers", () -> {
-          Line line = new Line(HttpClient.newHttpClient(), balancer.url(), ticket);
-          line.sync();
-          lost.put(line, line.after(0).toString().contains("\"" + (cluster.port + 2) + "\""));
-          kinds.add(lost.get(line));
-          return kinds.size();
-        }, size -> size == 2);
+        cluster.await(
+            "connections to several servers",
+            () -> {
+              Line line = new Line(HttpClient.newHttpClient(), balancer.url(), ticket);
+              line.sync();
+              lost.put(line, line.after(0).toString().contains("\"" + (cluster.port + 2) + "\""));
+              kinds.add(lost.get(line));
+              return kinds.size();
+            },
+            size -> size == 2);
       }
       repairs.add(() -> office.machine("plug", 3));
       office.machine("unplug", 3);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.io.InputStream;
 import java.util.function.Predicate;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+
 /** A user who types in a paragraph in Chromium, key by key. */
 final class Typist implements AutoCloseable {
   // The keys of WebDriver.
@@ -67,7 +68,8 @@ final class Typist implements AutoCloseable {
   }
 
   /** Like {@link ZeppelinClient#await}. A failure has the last messages of the page. */
-  <T> T await(String what, ZeppelinClient.Question<T> question, Predicate<T> fits) throws Exception {
+  <T> T await(String what, ZeppelinClient.Question<T> question, Predicate<T> fits)
+      throws Exception {
     try {
       return cluster.await(what + " of " + name, question, fits);
     } catch (AssertionError e) {
@@ -95,7 +97,8 @@ final class Typist implements AutoCloseable {
     typed.setLength(0);
     // The new interface loads no other note while it shows one.
     ask("location.hash = '#/'");
-    await("the start page", () -> ask("document.querySelector('zeppelin-notebook')"), "null"::equals);
+    await(
+        "the start page", () -> ask("document.querySelector('zeppelin-notebook')"), "null"::equals);
     ask("location.hash = '#/notebook/" + noteId + "'");
     awaitText(String.format(FORM, "", ""));
   }

@@ -1,24 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertSame;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+
 import java.io.IOException;
-import java.util.Map;
-import org.junit.Test;
-import java.util.List;
-import org.apache.zeppelin.socket.NotebookSocket;
-import java.util.concurrent.CompletableFuture;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.socket.NotebookSocket;
 import org.junit.After;
 import org.junit.Before;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.verify;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
-import static org.junit.Assert.assertEquals;
-import static org.mockito.Mockito.never;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.junit.Assert.assertSame;
-import static org.mockito.Mockito.doAnswer;
+import org.junit.Test;
+
 /** Tests what a server sends on a connection with the script, and on one without it. */
 public class PageLinksTest {
   private final NotebookSocket page = mock(NotebookSocket.class);
@@ -26,7 +28,8 @@ public class PageLinksTest {
   private final List<String> sent = new ArrayList<>();
   private final CompletableFuture<NotebookSocket> ponged = new CompletableFuture<>();
   private PageLinks.State state = PageLinks.State.READY;
-  private final PageLinks links = new PageLinks(() -> state, () -> List.of(page, other), ponged::complete);
+  private final PageLinks links =
+      new PageLinks(() -> state, () -> List.of(page, other), ponged::complete);
 
   @Before
   public void greet() throws IOException {
@@ -63,7 +66,8 @@ public class PageLinksTest {
     String note = "{\"op\":\"NOTE\",\"data\":[\"" + known + "\",\"" + "n".repeat(200) + "\",1.0]}";
     links.opens(page, true, TextDigest.of(known));
     assertFalse(links.rewrites(page, note));
-    links.rewrites(page, Mark.parse("open p 1 1").orElseThrow().receipt(Mark.Outcome.OPENING, Map.of()));
+    links.rewrites(
+        page, Mark.parse("open p 1 1").orElseThrow().receipt(Mark.Outcome.OPENING, Map.of()));
     assertTrue(links.rewrites(page, note));
     String reference = "{\"clusterKnown\":\"" + TextDigest.of(known) + "\"}";
     assertEquals(List.of(".1 " + note.replace('"' + known + '"', reference)), sent);

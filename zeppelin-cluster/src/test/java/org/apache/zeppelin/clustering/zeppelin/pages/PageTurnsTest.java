@@ -1,31 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import org.apache.zeppelin.clustering.notes.NoteOwners;
-import java.util.List;
-import java.util.HashMap;
-import com.google.gson.Gson;
-import org.junit.Before;
-import org.apache.zeppelin.notebook.Note;
-import java.util.Map;
-import org.junit.Test;
-import java.util.concurrent.FutureTask;
-import org.apache.zeppelin.clustering.notes.LocalNotes;
-import java.util.stream.Collectors;
-import java.util.concurrent.ExecutorService;
-import java.io.IOException;
-import com.google.gson.JsonObject;
-import org.apache.zeppelin.notebook.Paragraph;
-import org.junit.After;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
-import java.util.Optional;
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
-import static org.junit.Assert.assertTrue;
-import static org.junit.Assert.assertEquals;
-import static org.mockito.Mockito.doAnswer;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Test;
+
 /** Handles messages as the router does, with a storage that keeps only what was saved. */
 public class PageTurnsTest {
   private static final String ID = "NOTE";
@@ -38,19 +40,23 @@ public class PageTurnsTest {
   private Note note;
   private boolean session = true;
   private String user = "ann";
-  private final PageTurns turns = new PageTurns(id -> Optional.of(note), owners, saves, () -> session);
+  private final PageTurns turns =
+      new PageTurns(id -> Optional.of(note), owners, saves, () -> session);
 
   @Before
   public void own() throws IOException {
     when(owners.owns(ID)).thenReturn(true);
     when(owners.keeps(ID)).thenReturn(true);
     when(notes.listed(ID)).thenReturn(true);
-    doAnswer(call -> {
-      Runnable recorded = turns.saveBegins(note);
-      stored = Map.copyOf(note.getInfo());
-      recorded.run();
-      return null;
-    }).when(notes).save(ID);
+    doAnswer(
+            call -> {
+              Runnable recorded = turns.saveBegins(note);
+              stored = Map.copyOf(note.getInfo());
+              recorded.run();
+              return null;
+            })
+        .when(notes)
+        .save(ID);
     changeOwner();
     assertEquals(0, open(1));
   }
@@ -71,12 +77,14 @@ public class PageTurnsTest {
 
   private boolean admit(String operation, String mark) throws IOException {
     receipts.clear();
-    return turns.begin(Mark.parse(mark), operation, receipts::add) && turns.admit(ID, user, Optional.of("p"), true);
+    return turns.begin(Mark.parse(mark), operation, receipts::add)
+        && turns.admit(ID, user, Optional.of("p"), true);
   }
 
   private List<String> told(String field) {
     return receipts.stream()
         .map(text -> new Gson().fromJson(text, JsonObject.class).getAsJsonObject("data"))
+        .filter(data -> data.has(field))
         .map(data -> data.get(field).getAsString())
         .collect(Collectors.toList());
   }
@@ -193,7 +201,8 @@ public class PageTurnsTest {
       type("change page 1 2");
     }
     saves.flush(ID);
-    assertEquals(PageLedger.SAVED_PAGES, stored.get(PageTurns.RECEIPTS).toString().split(" ").length);
+    assertEquals(
+        PageLedger.SAVED_PAGES, stored.get(PageTurns.RECEIPTS).toString().split(" ").length);
     changeOwner();
     assertEquals(2, open(3));
   }
