@@ -57,6 +57,8 @@ export class Edits {
     this.requests = requests;
     /** The page shows an old revision, whose paragraphs have the same ids. */
     this.hidden = false;
+    /** @type {Set<string>} ids of the paragraphs that the user has removed */
+    this.discarded = new Set();
   }
 
   /** @param {string} id */
@@ -131,6 +133,8 @@ export class Edits {
       text = data.paragraph ?? '';
     } else if (op === 'RUN_ALL_PARAGRAPHS') {
       this.addDrafts();
+    } else if (op === 'PARAGRAPH_REMOVE') {
+      this.discarded.add(data.id);
     }
     this.add(message, now, text);
   }
@@ -240,15 +244,10 @@ export class Edits {
    */
   rebase(paragraph, text, shown) {
     let result = {text, conflict: false};
-    let [base, theirs] = [text, text];
-    let previous;
     for (const edit of this.waiting(paragraph.id)) {
-      if (edit.before !== previous) {
-        [base, theirs] = [edit.before, result.text];
-      }
-      previous = edit.after;
+      const base = edit.before;
       edit.before = result.text;
-      result = merge(base, edit.after, theirs);
+      result = merge(base, edit.after, result.text);
       edit.after = result.text;
       if (result.conflict) {
         this.page.tell(`Somebody else has changed the same lines of ${this.name(paragraph)}.`
@@ -337,6 +336,14 @@ export class Edits {
   }
 
   /**
+   * Takes all but the text from a message whose order among the changes is unknown.
+   * @param {Paragraph} paragraph
+   */
+  takeStatus(paragraph) {
+    this.fromOwner({op: 'PARAGRAPH', data: {paragraph: {...paragraph, text: this.paragraph(paragraph.id)?.text}}});
+  }
+
+  /**
    * Drops the requests about a paragraph that is gone, but keeps what the user has typed in it.
    * @param {Paragraph} paragraph
    * @param {string} shown
@@ -348,9 +355,12 @@ export class Edits {
       request.edit = undefined;
       if (request.state === 'new') {
         this.requests.splice(this.requests.indexOf(request), 1);
+        if (request.message.op === 'RUN_PARAGRAPH') {
+          this.page.tell('Your paragraph was not run. The note does not have it any more.');
+        }
       }
     }
-    if (typed && !its.some((each) => each.message.op === 'PARAGRAPH_REMOVE')) {
+    if (typed && !this.discarded.has(paragraph.id)) {
       const index = this.note.paragraphs.indexOf(paragraph);
       this.add({op: 'COPY_PARAGRAPH', data: {index, ...this.content(paragraph, shown)}});
       this.page.tell(`The note has lost ${this.name(paragraph)} while you edited it. Your text goes into a new paragraph.`);

@@ -7,7 +7,7 @@ import {fillIn, longTexts} from './note.js';
 
 /**
  * @import {Page, Request} from './edits.js'
- * @import {Message} from './note.js'
+ * @import {Message, Paragraph} from './note.js'
  * @typedef {{outcome: string, number: number, saved?: number, text?: string, reason?: string}} Receipt
  */
 
@@ -26,6 +26,9 @@ const PARTS_OF_NOTE = new Set(['PARAGRAPH', 'PATCH_PARAGRAPH', 'PARAGRAPH_ADDED'
 /** After this time, a run or a removal would surprise the user. Text is saved at any age. */
 const MAX_AGE_MILLIS = 600000;
 const MAX_ATTEMPTS = 5;
+
+/** A server closes the connection if a message is too large. A shorter request is not the cause. */
+const LARGE_CHARS = 65536;
 
 /* In ticks of 250 ms. */
 const ANSWER_TICKS = 40;
@@ -55,9 +58,11 @@ export class Exchange {
     this.asked = false;
     /** @type {Edits | undefined} */
     this.edits = undefined;
+    /** @type {Edits | undefined} the former note, which the page can show until `view` is answered */
+    this.former = undefined;
     /** @type {Map<string, string>} */
     this.known = new Map();
-    /** @type {{receipt: Receipt, overtaking: Message[]} | undefined} the next NOTE belongs to it */
+    /** @type {{receipt: Receipt, overtaking: Paragraph[]} | undefined} the next NOTE belongs to it */
     this.announced = undefined;
     /** @type {Message[]} errors that wait for the outcome of their request */
     this.errors = [];
@@ -99,11 +104,9 @@ export class Exchange {
       this.send(message);
       return;
     }
-    const {edits} = this;
-    if (edits && op === 'NOTE_REVISION') {
-      edits.hidden = true;
-    }
-    if (edits && !edits.hidden && CHANGES.test(op) && this.concerns(op, data)) {
+    const edits = this.edits ?? this.former;
+    if (edits && !edits.hidden && CHANGES.test(op) && this.concerns(edits, op, data)) {
+      this.turnBack();
       edits.fromPage(message, this.now());
     } else {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
@@ -114,18 +117,19 @@ export class Exchange {
 
   /**
    * Whether a change is about the open note. The list of notes can also change others.
+   * @param {Edits} edits
    * @param {string} op
    * @param {any} data
    */
-  concerns(op, data) {
+  concerns(edits, op, data) {
     const named = /^NOTE_|_MODE$|_ALL_OUTPUT$/.test(op) ? data?.id : data?.noteId;
-    return data !== undefined && (named === undefined || named === this.noteId());
+    return data !== undefined && (named === undefined || named === edits.note.id);
   }
 
   /** Sends what may be sent. A change waits for the outcome of the one before it. */
   proceed() {
     for (;;) {
-      const next = this.requests.find(({state}) => state === 'new');
+      const next = this.requests.find(({kind, state}) => state === 'new' && (kind !== 'read' || this.phase !== 'pausing'));
       const earlier = this.unsaved().filter(({state}) => state !== 'new');
       if (next?.kind === 'view' && earlier.length === 0) {
         this.turnTo(next);
@@ -143,14 +147,29 @@ export class Exchange {
 
   /** @param {Request} request */
   turnTo(request) {
-    this.requests.splice(0, this.requests.indexOf(request) + 1);
+    const earlier = this.requests.splice(0, this.requests.indexOf(request) + 1);
+    /* A read without data is not about the former view. */
+    this.requests.unshift(...earlier.filter(({kind, message}) => kind === 'read' && !message.data));
     this.view = request.message;
     this.asked = true;
     this.failures = 0;
     if (this.edits?.note.id !== this.noteId()) {
+      this.former ??= this.edits;
       this.edits = undefined;
     }
     this.open();
+  }
+
+  /** Opens the former note again. Zeppelin applies a change to the open note, whichever note the change names. */
+  turnBack() {
+    if (this.former && this.view) {
+      this.requests.unshift({message: this.view, kind: 'view', state: 'new', number: 0, attempts: 0});
+      this.view = {op: 'GET_NOTE', data: {id: this.former.note.id}};
+      this.asked = false;
+      this.edits = this.former;
+      this.former = undefined;
+      this.open();
+    }
   }
 
   /** @param {Request} request */
@@ -216,7 +235,7 @@ export class Exchange {
     this.probe = 0;
     const id = this.noteId();
     if (this.view && id) {
-      this.known = longTexts(this.edits?.note);
+      this.known = this.known.size > 0 ? this.known : longTexts(this.edits?.note);
       const known = [...this.known.keys()].join(' ');
       this.transmit({op: this.asked ? this.view.op : 'GET_NOTE', data: {id, known}}, 'open');
     } else {
@@ -227,7 +246,7 @@ export class Exchange {
   /** The round has begun. What has no answer by now will get none. */
   opened() {
     for (const request of [...this.requests]) {
-      request.late = !this.asked;
+      request.late ||= !this.asked;
       if (request.state === 'sent' && request.kind === 'read') {
         request.state = 'new';
       } else if (request.state === 'sent') {
@@ -237,6 +256,7 @@ export class Exchange {
     }
     this.phase = 'open';
     this.asked = false;
+    this.former = undefined;
     this.failures = 0;
     this.patience = ANSWER_TICKS;
   }
@@ -252,6 +272,9 @@ export class Exchange {
   }
 
   disconnected() {
+    for (const request of this.requests.filter((each) => JSON.stringify(each).length < LARGE_CHARS)) {
+      request.attempts = 0;
+    }
     this.phase = 'offline';
     this.announced = undefined;
     this.errors = [];
@@ -274,6 +297,9 @@ export class Exchange {
   fromServer(message) {
     const {op, data} = message;
     this.patches ||= op === 'COLLABORATIVE_MODE_STATUS';
+    if (this.edits && op === 'NOTE_REVISION') {
+      this.edits.hidden = true;
+    }
     if (op === 'CLUSTER_RECEIPT') {
       this.receive(data);
     } else if (op === 'CLUSTER_REOPEN') {
@@ -288,7 +314,10 @@ export class Exchange {
     } else if (!this.noteId() || !PARTS_OF_NOTE.has(op)) {
       this.page.show(message);
     } else if (this.phase !== 'open') {
-      this.announced?.overtaking.push(message);
+      if (op === 'PARAGRAPH') {
+        this.announced?.overtaking.push(data.paragraph);
+        this.edits?.takeStatus(data.paragraph);
+      }
     } else if (!this.edits?.fromOwner(message)) {
       this.open();
     }
@@ -310,14 +339,12 @@ export class Exchange {
         this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
       } else {
         this.edits = new Edits(note, this.page, this.requests);
-        this.edits.hidden = this.requests.some((each) => each.message.op === 'NOTE_REVISION');
         this.page.show(message);
       }
       this.opened();
       /* A run can end between the reading of the note and its sending. */
-      for (const {op, data} of announced.overtaking.filter((each) => each.op === 'PARAGRAPH')) {
-        const text = this.edits.paragraph(data.paragraph.id)?.text;
-        this.edits.fromOwner({op, data: {paragraph: {...data.paragraph, text}}});
+      for (const paragraph of announced.overtaking) {
+        this.edits.takeStatus(paragraph);
       }
     } else if (!announced && this.phase === 'open') {
       this.edits?.replace(note, undefined, true);
@@ -344,7 +371,7 @@ export class Exchange {
       this.announced = undefined;
     }
     const interrupted = outcome === 'again' || outcome === 'failed';
-    if (outcome === 'failed') {
+    if (interrupted) {
       this.errors = [];
     }
     if (number === this.round) {
@@ -410,6 +437,7 @@ export class Exchange {
       this.reason = '';
     } else if (outcome === 'done') {
       request.state = 'done';
+      request.attempts = 0;
     } else {
       const why = reason || this.errors.at(-1)?.data.info || 'The server has refused it';
       this.errors = request.since === undefined ? [] : this.errors;
@@ -450,6 +478,7 @@ export class Exchange {
     for (const request of requests) {
       const {edit, message, since} = request;
       this.remove(request);
+      this.edits?.discarded.delete(message.data?.id);
       const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
       if (text) {
         this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
@@ -468,6 +497,8 @@ export class Exchange {
     this.abandon(this.requests.filter(({kind}) => kind === 'change'), reason);
     this.view = undefined;
     this.edits = undefined;
+    this.former = undefined;
+    this.known = new Map();
   }
 
   /** Nothing is sent in the name of the former login after this. */

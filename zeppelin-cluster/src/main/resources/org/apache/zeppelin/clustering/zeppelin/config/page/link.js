@@ -23,6 +23,7 @@
 const HELLO = 'zeppelin-cluster page 1';
 
 /** The server sends a heartbeat each second. */
+const HEARTBEAT_TICKS = 4;
 const SILENT_TICKS = 14;
 const MAX_SILENT_TICKS = 240;
 const STABLE_TICKS = 120;
@@ -156,8 +157,9 @@ export class Link {
       this.patience = SILENT_TICKS;
     }
     if (this.wire && ++this.silentTicks >= this.patience) {
-      /* A line that is too slow for one connection is too slow for the next. */
-      this.patience = Math.min(MAX_SILENT_TICKS, this.transferring() ? 2 * this.patience : this.patience);
+      /* A line that is too slow for one connection is too slow for the next. Even its first part can be late. */
+      const slow = this.transferring() || this.ageTicks - this.silentTicks < HEARTBEAT_TICKS;
+      this.patience = Math.min(MAX_SILENT_TICKS, slow ? 2 * this.patience : this.patience);
       this.drop(this.wire);
     }
     if (this.candidate && this.attemptTicks >= SILENT_TICKS * Math.min(4, Math.max(1, this.attempts - 1))) {

@@ -6,7 +6,8 @@
 /** A comparison with more steps gives one hunk for all that differs. */
 const MAX_STEPS = 4e6;
 const LINES = /[^\n]*\n|[^\n]+/g;
-const WORDS = /[\p{L}\p{N}_]+|[^]/gu;
+const WORDS = /[\p{L}\p{N}_]+|\r\n|[^]/gu;
+const CHARACTERS = /\r\n|[^]/gu;
 
 /** The characters around a change that Zeppelin's patches have. */
 const CONTEXT = 4;
@@ -114,6 +115,17 @@ function refined(base, hunk, token) {
 }
 
 /**
+ * Divides a hunk that only inserts or only deletes. A replaced word stays whole, so that no merge mixes
+ * the letters of two replacements.
+ * @param {string} base
+ * @param {Hunk} hunk
+ */
+function keystrokes(base, hunk) {
+  const parts = refined(base, hunk, CHARACTERS);
+  return parts.every(({from, to}) => from === to) || parts.every(({text}) => !text) ? parts : [hunk];
+}
+
+/**
  * The changes from one text to another, in the order of their positions.
  * @param {string} base
  * @param {string} text
@@ -121,7 +133,7 @@ function refined(base, hunk, token) {
 export function hunks(base, text) {
   return refined(base, {from: 0, to: base.length, text}, LINES)
     .flatMap((hunk) => refined(base, hunk, WORDS))
-    .map((hunk) => trimmed(base, hunk));
+    .flatMap((hunk) => keystrokes(base, trimmed(base, hunk)));
 }
 
 /**
@@ -151,6 +163,8 @@ export function merge(base, mine, theirs) {
   if (theirs === base || theirs === mine || mine === base) {
     return {text: mine === base ? theirs : mine, conflict: false};
   }
+  /* Editors change the ends of lines by themselves. */
+  [base, mine, theirs] = [base, mine, theirs].map((text) => text.replaceAll('\r\n', '\n'));
   const own = new Set(hunks(base, mine));
   /** @type {{from: number, to: number, changes: Hunk[]}[]} */
   const blocks = [];
