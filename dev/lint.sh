@@ -19,6 +19,8 @@ current directory. A file that git recognises as moved from that commit is not c
   Checkstyle    Java files, tests included; dev/lint/checkstyle.xml has the rules
   Error Prone   Java files in src/main; its warnings count as errors
   shellcheck    shell scripts
+  ESLint        JavaScript files, tests included; dev/lint/eslint.config.mjs has the rules
+  tsc           JavaScript files in src/main, strictly, with the types of their JSDoc
 
 Files that .gitattributes marks as generated are left out. Ends with status 1 if a check fails.
 USAGE
@@ -101,6 +103,25 @@ shell_check() {
   shellcheck --external-sources "$@"
 }
 
+# node_tool NAME ARGUMENT...: installs the tools of package-lock.json if necessary, and runs one.
+node_tool() {
+  local dir=$root/dev/lint
+  command -v npm >/dev/null || fail "npm is not on the PATH: install it, with Node 18.18 or newer"
+  [[ $dir/node_modules/.package-lock.json -nt $dir/package-lock.json ]] ||
+    (cd "$dir" && npm ci --ignore-scripts --no-audit --no-fund) ||
+    fail "npm cannot install the tools of dev/lint/package.json"
+  "$dir/node_modules/.bin/$1" "${@:2}"
+}
+
+es_lint() {
+  node_tool eslint --config "$root/dev/lint/eslint.config.mjs" --max-warnings 0 "$@"
+}
+
+type_check() {
+  node_tool tsc --allowJs --checkJs --strict --noEmit --skipLibCheck --target es2022 \
+    --module es2022 --moduleResolution bundler "$@"
+}
+
 # check NAME FUNCTION FILE...
 failed=false
 check() {
@@ -120,13 +141,17 @@ git cat-file -e "$exempt^{commit}" 2>/dev/null ||
 [[ $tools -nt $root/dev/lint/pom.xml ]] ||
   mvn -q -B -f "$root/dev/lint/pom.xml" dependency:build-classpath
 
-java=() main=() scripts=()
+java=() main=() scripts=() js=() main_js=()
 while IFS= read -r -d '' file; do
   if [[ ! -f $file ]]; then
     continue
   elif [[ $file == *.java ]]; then
     java+=("./$file")
     [[ $file != */src/main/* ]] || main+=("./$file")
+  elif [[ $file == *.js || $file == *.mjs ]]; then
+    js+=("./$file")
+    # runs.js is older than the rule for types, like the modules that it imports.
+    [[ $file != */src/main/* || $file == */web/console/runs.js ]] || main_js+=("./$file")
   elif is_script "$file"; then
     scripts+=("./$file")
   fi
@@ -135,4 +160,6 @@ done < <(new_files)
 check Checkstyle checkstyle "${java[@]}"
 check 'Error Prone' error_prone "${main[@]}"
 check shellcheck shell_check "${scripts[@]}"
+check ESLint es_lint "${js[@]}"
+check tsc type_check "${main_js[@]}"
 ! $failed

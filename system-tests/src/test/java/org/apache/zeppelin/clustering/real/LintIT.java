@@ -30,10 +30,12 @@ public class LintIT {
 
   @Test
   public void eachCheckFailsOnABadNewFile() throws Exception {
-    assumeTrue(
-        "shellcheck is not installed",
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(dir -> Files.isExecutable(Path.of(dir, "shellcheck"))));
+    for (String program : List.of("shellcheck", "npm")) {
+      assumeTrue(
+          program + " is not installed",
+          Stream.of(System.getenv("PATH").split(File.pathSeparator))
+              .anyMatch(dir -> Files.isExecutable(Path.of(dir, program))));
+    }
     checkout = folder.newFolder().toPath();
     assertEquals(0, run("git", "clone", "-q", "--shared", "--no-checkout", ROOT.toString(), "."));
     write("module/target/classpath.txt", "");
@@ -45,6 +47,8 @@ public class LintIT {
     write(
         "module/src/main/java/New.java",
         HEADER + "package some;\nclass New { private int count; }\n");
+    write("module/src/test/js/new.mjs", "const unused = 1;\n");
+    write("module/src/main/resources/new.js", "export const same = (untyped) => untyped;\n");
     // This class has no Javadoc.
     String old =
         "zeppelin-cluster/src/test/java/org/apache/zeppelin/clustering/notes/ViewsTest.java";
@@ -60,7 +64,11 @@ public class LintIT {
             "Error Prone FAILED, files: 1",
             "warning: [UnusedVariable]",
             "shellcheck FAILED, files: 1",
-            "SC2086")) {
+            "SC2086",
+            "ESLint FAILED, files: 2",
+            "no-unused-vars",
+            "tsc FAILED, files: 1",
+            "TS7006")) {
       assertTrue(expected + " is missing in " + said, said.contains(expected));
     }
     assertFalse(said, said.contains("demo.sh"));
