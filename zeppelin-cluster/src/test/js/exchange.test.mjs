@@ -177,3 +177,13 @@ for (const [text, saved] of [['short', true], ['long'.repeat(20000), false]]) {
     assert.deepEqual([world.texts()[0], tab.handedBack], saved ? [text, []] : ['x', [text]]);
   });
 }
+
+scenario('a draft that the script has saved can be taken back', (world, tab) => {
+  tab.type('n1', 'x draft');
+  tab.exchange.edits.addDrafts();
+  world.settle();
+  tab.type('n1', 'x');
+  tab.blur();
+  world.settle();
+  assert.equal(world.texts()[0], 'x');
+});

@@ -81,7 +81,7 @@ export class Owner {
     }
     if (kind === 'open') {
       this.rounds[page] = round;
-      if (last > 0 && this.disk !== JSON.stringify([this.note, this.numbers]) && !this.save()) {
+      if (page in this.numbers && this.disk !== JSON.stringify([this.note, this.numbers]) && !this.save()) {
         return tell('failed', {reason: 'No disk'});
       }
       tell('opening', {saved: last});

@@ -59,6 +59,8 @@ export class Edits {
     this.hidden = false;
     /** @type {Set<string>} ids of the paragraphs that the user has removed */
     this.discarded = new Set();
+    /** @type {Map<string, string>} by paragraph id: the text that Zeppelin's code takes for saved despite a draft */
+    this.beforeDraft = new Map();
   }
 
   /** @param {string} id */
@@ -136,6 +138,9 @@ export class Edits {
     } else if (op === 'PARAGRAPH_REMOVE') {
       this.discarded.add(data.id);
     }
+    if (text !== undefined) {
+      this.beforeDraft.delete(data.id);
+    }
     this.add(message, now, text);
   }
 
@@ -143,8 +148,19 @@ export class Edits {
   addDrafts(paragraphs = this.note.paragraphs) {
     for (const {id} of paragraphs) {
       const editor = this.usedEditor(id);
-      if (editor) {
+      if (editor && editor.read() !== this.wanted(id)) {
+        this.beforeDraft.set(id, this.beforeDraft.get(id) ?? this.wanted(id));
         this.add({op: 'PATCH_PARAGRAPH', data: {id}}, undefined, editor.read());
+      }
+    }
+  }
+
+  /** Zeppelin sends nothing if the user takes a draft back, although this script has saved that draft. */
+  addUndoneDrafts() {
+    for (const [id, text] of this.beforeDraft) {
+      if (this.paragraph(id) && this.usedEditor(id)?.read() === text) {
+        this.beforeDraft.delete(id);
+        this.add({op: 'PATCH_PARAGRAPH', data: {id}}, undefined, text);
       }
     }
   }

@@ -291,6 +291,8 @@ export class Exchange {
       this.patience *= 2;
       this.open();
     }
+    this.edits?.addUndoneDrafts();
+    this.proceed();
   }
 
   /** @param {Message} message */
@@ -303,6 +305,7 @@ export class Exchange {
     if (op === 'CLUSTER_RECEIPT') {
       this.receive(data);
     } else if (op === 'CLUSTER_REOPEN') {
+      this.errors = [];
       this.open();
     } else if (op === 'ERROR_INFO' || op === 'AUTH_INFO') {
       this.errors.push(message);
