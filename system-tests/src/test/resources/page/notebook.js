@@ -58,12 +58,14 @@
       indexToPosition: (index) => index,
       replace: ({start, end}, text) => area.setRangeText(text, start, end, 'preserve'),
     };
-    area.env = {editor: {getSession: () => ({getDocument: () => lines})}};
+    area.env = {editor: {getSession: () => ({getDocument: () => lines}), _signal() {}}};
     area.oninput = () => typed(area);
     area.onblur = () => setTimeout(() => commit(area));
-    area.onkeydown = ({ctrlKey, altKey, key}) => {
+    area.onkeydown = ({ctrlKey, altKey, shiftKey, key}) => {
       if (ctrlKey && altKey && key === 'b') {
         send('INSERT_PARAGRAPH', {index: [...list.children].indexOf(box) + 1});
+      } else if (shiftKey && key === 'Enter') {
+        button.click();
       }
     };
     button.onclick = () => sendText('RUN_PARAGRAPH', area);
@@ -91,8 +93,9 @@
       const side = (sign) => patch.split('\n').filter((line) => [' ', sign].includes(line[0]))
         .map((line) => decodeURI(line.slice(1))).join('');
       const {value} = areaOf(paragraphId);
-      const at = Math.max(0, Number(/\d+/.exec(patch)[0]) - 1);
+      const at = Math.max(0, Number(/\d+/.exec(patch)) - 1);
       setText(areaOf(paragraphId), value.slice(0, at) + side('+') + value.slice(at + side('-').length));
+      areaOf(paragraphId).sent = areaOf(paragraphId).value;
     },
     COLLABORATIVE_MODE_STATUS({status}) {
       together = status;

@@ -42,7 +42,7 @@
 
   function record(sign, text) {
     const line = `${Math.round(performance.now())} ${sign} ${text.slice(0, 2000).replace(/\s+/g, ' ').slice(0, 220)}`;
-    probe.log = [...probe.log.slice(-60), line];
+    probe.log = [...probe.log.slice(-40), line];
   }
 
   window.probe = probe;

@@ -80,7 +80,7 @@ final class Balancer implements AutoCloseable {
       text =
           text.replace(
               "host" + server + ":8080",
-              cluster.url(server).replace("http://localhost", "127.0.0.1"));
+              cluster.url(server).replace("http://", "").replace("localhost", "127.0.0.1"));
       if (text.equals(before)) {
         throw new IOException(file + " has no host" + server);
       }

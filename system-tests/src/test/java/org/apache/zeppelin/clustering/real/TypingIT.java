@@ -77,6 +77,7 @@ public class TypingIT {
     }
     cluster.awaitOnline(Office.SERVERS);
     for (Typist typist : ALL) {
+      typist.leaveEditor();
       typist.ask("document.querySelectorAll('#cluster-banner button').forEach(b => b.click())");
     }
   }
@@ -127,8 +128,7 @@ public class TypingIT {
       for (Typist typist : team) {
         assertEquals(
             ids.size(),
-            typist.count(
-                "document.querySelectorAll('.monaco-editor[data-uri], .ace_editor[id]').length"));
+            typist.editors());
       }
     }
   }
@@ -269,6 +269,20 @@ public class TypingIT {
             return typist.text();
           },
           String.format(Typist.FORM, "", "")::equals);
+    }
+  }
+
+  @Test
+  public void paragraphOfAColleagueTakesNeitherCursorNorShortcuts() throws Exception {
+    for (Typist typist : pair) {
+      office.seat(pair, 2, 1);
+      Typist colleague = pair.get(1 - pair.indexOf(typist));
+      colleague.insertParagraph();
+      typist.await("the paragraph", typist::editors, count -> count == 4);
+      typist.type(2);
+      typist.browser.press(Typist.SHIFT + Typist.ENTER);
+      JsonObject run = typist.await("the run", () -> cluster.paragraphOf(1, typist.note, typist.paragraphs.get(0)), each -> each.has("results"));
+      assertTrue(run.toString(), run.get("text").getAsString().contains("<" + typist.typed()));
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 /** A user who types in a paragraph in Chromium, key by key. */
 final class Typist implements AutoCloseable {
   // The keys of WebDriver.
+  static final String ENTER = "\uE006";
   static final String SHIFT = "\uE008";
   static final String CONTROL = "\uE009";
   static final String ALT = "\uE00A";
@@ -126,7 +127,8 @@ final class Typist implements AutoCloseable {
   /** Presses the button of the second paragraph. The cursor stays in the first. */
   void run() throws IOException, InterruptedException {
     browser.run(
-        "probe.box(arguments[0]).querySelector('.icon-control-play, .anticon-play-circle').click(); return ''",
+        "probe.box(arguments[0]).querySelector('.icon-control-play, .anticon-play-circle')"
+ + ".dispatchEvent(new MouseEvent('click')); return ''",
         paragraphs.get(1));
   }
 
@@ -144,6 +146,10 @@ final class Typist implements AutoCloseable {
 
   String text() throws IOException, InterruptedException {
     return browser.run("return probe.text(arguments[0])", paragraphs.get(0));
+  }
+
+  int editors() throws IOException, InterruptedException {
+    return count("document.querySelectorAll('.monaco-editor[data-uri], .ace_editor[id]').length");
   }
 
   void awaitText(String text) throws Exception {

@@ -59,4 +59,7 @@ public interface ClusterNotes {
    * unload the note then.
    */
   boolean keepsLoaded(String noteId);
+
+  /** Called before a note is converted to JSON. The result is run afterwards. */
+  Runnable serializes(Note note);
 }

@@ -35,6 +35,13 @@ final class ConfigurationHooks {
       if (ClusterHooks.cluster() != null && configuration != null) {
         configuration.put("zeppelin.cluster.addr", "");
         ServerSecrets.removeFrom(configuration);
+        // Zeppelin also lists these settings on a page, which the module's scripts would fill.
+        String addon = configuration.get("zeppelin.server.html.body.addon");
+        if (addon != null) {
+          configuration.put(
+              "zeppelin.server.html.body.addon",
+              addon.replaceFirst("<script>/\\*zeppelin-cluster.*", ""));
+        }
       }
     }
   }

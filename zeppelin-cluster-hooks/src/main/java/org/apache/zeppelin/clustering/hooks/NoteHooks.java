@@ -30,6 +30,11 @@ final class NoteHooks {
             .method("postProcessParagraphs", new String[0])
             .advice("NotebookHooks$Read"));
     hooks.add(
+        Hook.forPurpose("execute each change of a page once")
+            .in("notebook.Note")
+            .method("toJson", new String[0])
+            .advice("NotebookHooks$Serialize"));
+    hooks.add(
         Hook.forPurpose("submit no paragraph to an idle process that is about to be stopped")
             .in("notebook.Paragraph")
             .method("execute", STRING, "boolean")

@@ -22,6 +22,23 @@ final class NotebookHooks {
 
   private NotebookHooks() {}
 
+  static final class Serialize {
+    private Serialize() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter(@Advice.This Note note) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.notes().serializes(note);
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Runnable end) {
+      if (end != null) {
+        end.run();
+      }
+    }
+  }
+
   static final class Ready {
     private Ready() {}
 

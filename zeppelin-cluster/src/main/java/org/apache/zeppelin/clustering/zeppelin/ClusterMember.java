@@ -213,7 +213,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             localNotes::inMemory,
             openNotes.owners(),
             delayedSaves,
-            () -> services.servers().session().isPresent());
+            () -> services.servers().session().isPresent(),
+            browsers::outdated);
     this.saves =
         new RequestSaves(
             openNotes.owners(),

@@ -71,7 +71,6 @@ final class NoteGateway implements ClusterNotes {
     ClusterMember member = joined.await();
     String noteId = note.getId();
     PostponedSaves postponed = member.postponedSaves();
-    // In this order: the saved note records each change that the save settles.
     Runnable settle = member.delayedSaves().saveBegins(noteId);
     Runnable recorded = member.pageTurns().saveBegins(note);
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
@@ -83,6 +82,11 @@ final class NoteGateway implements ClusterNotes {
       recorded.run();
       settle.run();
     }
+  }
+
+  @Override
+  public Runnable serializes(Note note) {
+    return joined.present().map(member -> member.pageTurns().serializes(note)).orElse(() -> {});
   }
 
   @Override

@@ -193,6 +193,11 @@ public final class Browsers implements RemoteBrowser.Factory {
     connections(noteId).forEach(socket -> held.hold(socket, until));
   }
 
+  /** Lets the scripts of a note's pages, on all servers, fetch what they lack. */
+  public void outdated(String noteId) {
+    connections(noteId).forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.REOPEN));
+  }
+
   /** Shows an error on all pages of a note. */
   void warn(String noteId, String sentence) {
     connections(noteId)
@@ -201,7 +206,14 @@ public final class Browsers implements RemoteBrowser.Factory {
 
   /** Called before each message to a browser. Returns true if it is sent later, or in parts. */
   public boolean holds(NotebookSocket socket, String text) {
-    return !links.isSending() && (held.holds(socket, text) || links.rewrites(socket, text));
+    if (links.isSending()) {
+      return false;
+    }
+    if (text.equals(PageLinks.REOPEN) && !isRemote(socket)) {
+      links.reopens(socket);
+      return true;
+    }
+    return held.holds(socket, text) || links.rewrites(socket, text);
   }
 
   private List<NotebookSocket> connections(String noteId) {

@@ -62,7 +62,7 @@ public final class MenuEntry {
             .replaceAll("(?s)/\\*[* ].*?\\*/", "")
             .replaceAll("(?m)^(import .*|export )", "")
             .replaceAll("\\s*\n\\s*", " ");
-    return "<script>(function () {'use strict';" + code + "})();</script>";
+    return "<script>/*zeppelin-cluster*/(function () {'use strict';" + code + "})();</script>";
   }
 
   private static String read(String name) {

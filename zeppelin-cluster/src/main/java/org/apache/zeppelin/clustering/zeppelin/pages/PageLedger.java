@@ -68,6 +68,11 @@ final class PageLedger {
     return numbers.getOrDefault(page, 0L);
   }
 
+  /** Also true after a first change that has failed halfway. */
+  synchronized boolean hasChanged(String page) {
+    return numbers.containsKey(page);
+  }
+
   synchronized void record(String page, long number) {
     put(numbers, page, number);
   }

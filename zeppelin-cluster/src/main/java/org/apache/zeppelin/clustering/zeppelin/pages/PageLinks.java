@@ -34,7 +34,10 @@ public final class PageLinks implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PageLinks.class);
 
   private static final String HELLO = "zeppelin-cluster page 1";
-  private static final String REOPEN = "{\"op\":\"CLUSTER_REOPEN\"}";
+
+  /** Only the script may receive this: see {@link #reopens}. */
+  public static final String REOPEN = "{\"op\":\"CLUSTER_REOPEN\"}";
+
   private static final Pattern NOTE = Pattern.compile("\\{\\s*\"op\":\\s*\"NOTE\"");
 
   /** A page sees nothing of a message until it is complete, so long ones are sent in parts. */

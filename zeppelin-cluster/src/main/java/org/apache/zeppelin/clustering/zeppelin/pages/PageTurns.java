@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -34,10 +37,14 @@ public final class PageTurns {
   /** A request that hangs, as in an interpreter, delays the other pages of its note so long. */
   private static final long TURN_MILLIS = 1_000;
 
+  /** These take no time before their save, and a repetition would double text or paragraphs. */
+  private static final Pattern EDITS = Pattern.compile("(PATCH|COMMIT|RUN|INSERT|COPY)_PARAGRAPH");
+
   private final Notes notes;
   private final NoteOwners owners;
   private final DelayedSaves saves;
   private final BooleanSupplier hasSession;
+  private final Consumer<String> outdated;
   private final ThreadLocal<Turn> turns = new ThreadLocal<>();
 
   /** By identity: a note that is read again has no rounds. */
@@ -55,6 +62,9 @@ public final class PageTurns {
 
     /** Pages take turns, so that all of them receive the changes in the order of execution. */
     private final ReentrantLock lock = new ReentrantLock(true);
+
+    /** Shared from the start of a change until its number is in the note; exclusive for a save. */
+    private final ReentrantReadWriteLock content = new ReentrantReadWriteLock();
 
     private Desk(Note note) {
       ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
@@ -75,6 +85,7 @@ public final class PageTurns {
 
     private boolean locked;
     private boolean changes;
+    private int saves;
     private boolean saved;
     private long previous;
 
@@ -82,6 +93,19 @@ public final class PageTurns {
       this.mark = mark;
       this.operation = operation;
       this.out = out;
+    }
+
+    private void record(long number) {
+      synchronized (desk.ledger) {
+        desk.ledger.record(page, number);
+        note.getInfo().put(RECEIPTS, desk.ledger.text());
+      }
+    }
+
+    private void allowSaves() {
+      if (desk != null && desk.content.getReadHoldCount() > 0) {
+        desk.content.readLock().unlock();
+      }
     }
 
     private void tell(Outcome outcome, Map<String, ?> details) {
@@ -97,7 +121,16 @@ public final class PageTurns {
     }
   }
 
-  public PageTurns(Notes notes, NoteOwners owners, DelayedSaves saves, BooleanSupplier hasSession) {
+  /**
+   * @param outdated gets the id of a note whose pages may have missed a change
+   */
+  public PageTurns(
+      Notes notes,
+      NoteOwners owners,
+      DelayedSaves saves,
+      BooleanSupplier hasSession,
+      Consumer<String> outdated) {
+    this.outdated = outdated;
     this.notes = notes;
     this.owners = owners;
     this.saves = saves;
@@ -148,12 +181,7 @@ public final class PageTurns {
     if (mark.kind == Mark.Kind.OTHER) {
       return turn.desk.ledger.isOpen(turn.page, mark.round) || again();
     }
-    try {
-      turn.locked = turn.desk.lock.tryLock(TURN_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return again();
-    }
+    turn.locked = acquire(turn.desk.lock);
     turn.paragraph = paragraphId.map(turn.note::getParagraph).orElse(null);
     return mark.kind == Mark.Kind.OPEN ? open(turn) : change(turn);
   }
@@ -163,7 +191,7 @@ public final class PageTurns {
       return again();
     }
     long last = turn.desk.ledger.last(turn.page);
-    if (last > 0) {
+    if (turn.desk.ledger.hasChanged(turn.page)) {
       // The page forgets the changes up to this number.
       save(turn.note);
     }
@@ -185,11 +213,13 @@ public final class PageTurns {
     }
     if (turn.operation.equals("RUN_ALL_PARAGRAPHS")) {
       // The run begins on another thread, or keeps this one until its end.
-      turn.desk.ledger.record(turn.page, turn.mark.number);
+      turn.record(turn.mark.number);
       saves.changed(turn.note.getId());
       save(turn.note);
       executed();
       end();
+    } else if (EDITS.matcher(turn.operation).matches()) {
+      turn.desk.content.readLock().lock();
     }
     return true;
   }
@@ -217,20 +247,38 @@ public final class PageTurns {
    */
   public Runnable saveBegins(Note note) {
     Turn turn = turns.get();
+    if (turn == null || !turn.changes || turn.desk != desks.get(note)) {
+      return () -> {};
+    }
+    // Zeppelin saves a copy twice, first without its text.
+    boolean complete = ++turn.saves == (turn.operation.equals("COPY_PARAGRAPH") ? 2 : 1);
+    if (complete) {
+      turn.record(turn.mark.number);
+    }
+    turn.allowSaves();
+    return () -> turn.saved |= complete;
+  }
+
+  /**
+   * Call this before a note is converted to JSON, on any thread. The text then has exactly the
+   * changes whose numbers it has.
+   *
+   * @return must be run afterwards
+   */
+  public Runnable serializes(Note note) {
     Desk desk = desks.get(note);
-    boolean own = turn != null && turn.changes && turn.desk == desk;
-    if (own) {
-      desk.ledger.record(turn.page, turn.mark.number);
+    return desk != null && acquire(desk.content.writeLock())
+        ? desk.content.writeLock()::unlock
+        : () -> {};
+  }
+
+  private static boolean acquire(Lock lock) {
+    try {
+      return lock.tryLock(TURN_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
-    if (desk != null) {
-      synchronized (desk) {
-        String text = desk.ledger.text();
-        if (!text.isEmpty()) {
-          note.getInfo().put(RECEIPTS, text);
-        }
-      }
-    }
-    return own ? () -> turn.saved = true : () -> {};
   }
 
   /** Call this with each message that Zeppelin creates. */
@@ -251,13 +299,17 @@ public final class PageTurns {
     if (turn == null || !turn.changes) {
       return Optional.empty();
     }
-    if (turn.objected && !turn.saved) {
+    if (turn.operation.equals("RUN_PARAGRAPH") && turn.saves > 0 && !turn.saved) {
+      // Zeppelin has saved the failure of the first save as the result.
+      failed("The note cannot be saved");
+    } else if (turn.objected && !turn.saved) {
       // The save at the end of the request must not record a change that Zeppelin has refused.
       turn.changes = false;
       turn.desk.ledger.end(turn.page);
     } else {
-      turn.desk.ledger.record(turn.page, turn.mark.number);
+      turn.record(turn.mark.number);
     }
+    turn.allowSaves();
     return Optional.of(sentence -> turn.tell(Outcome.FAILED, Map.of("reason", sentence)));
   }
 
@@ -298,16 +350,19 @@ public final class PageTurns {
    */
   public boolean failed(String reason) {
     Turn turn = turns.get();
-    if (turn != null && turn.changes) {
-      // The next round saves what is in memory, before it reports the number.
-      saves.changed(turn.note.getId());
-      if (turn.operation.startsWith("RUN_") && !turn.saved) {
-        // A run begins only after its save.
-        turn.desk.ledger.record(turn.page, turn.previous);
-        return end(Outcome.AGAIN, reason);
-      }
+    if (turn == null || !turn.changes) {
+      return end(Outcome.FAILED, reason);
     }
-    return end(Outcome.FAILED, reason);
+    // A run begins only after its save.
+    boolean notRun = turn.operation.startsWith("RUN_") && !turn.saved;
+    if (notRun) {
+      turn.record(turn.previous);
+    }
+    // The change stays in memory, but Zeppelin has sent it to no page. The next round saves it.
+    saves.changed(turn.note.getId());
+    end(notRun ? Outcome.AGAIN : Outcome.FAILED, reason);
+    outdated.accept(turn.note.getId());
+    return true;
   }
 
   private boolean end(Outcome outcome, String reason) {
@@ -323,10 +378,14 @@ public final class PageTurns {
   public void discard() {
     Turn turn = turns.get();
     turns.remove();
-    if (turn != null && turn.changes) {
+    if (turn == null) {
+      return;
+    }
+    turn.allowSaves();
+    if (turn.changes) {
       turn.desk.ledger.end(turn.page);
     }
-    if (turn != null && turn.locked) {
+    if (turn.locked) {
       turn.desk.lock.unlock();
     }
   }

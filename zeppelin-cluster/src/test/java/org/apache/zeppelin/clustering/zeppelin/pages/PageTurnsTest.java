@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,12 @@ public class PageTurnsTest {
   private final DelayedSaves saves = new DelayedSaves(owners, notes, mock(ExecutorService.class));
   private final List<String> receipts = new CopyOnWriteArrayList<>();
   private Map<String, Object> stored = Map.of();
+  private final List<String> outdated = new ArrayList<>();
   private Note note;
   private boolean session = true;
   private String user = "ann";
   private final PageTurns turns =
-      new PageTurns(id -> Optional.of(note), owners, saves, () -> session);
+      new PageTurns(id -> Optional.of(note), owners, saves, () -> session, outdated::add);
 
   @Before
   public void own() throws IOException {
@@ -163,7 +165,44 @@ public class PageTurnsTest {
     turns.saveBegins(note);
     assertTrue(turns.failed("disk full"));
     assertEquals(List.of("again"), told("outcome"));
+    assertEquals(List.of(ID), outdated);
     assertEquals(0, open(3));
+    assertFalse("the text of the run is only in memory", saves.has(ID));
+  }
+
+  @Test
+  public void runIsSentAgainIfOnlyItsFailureIsSaved() throws IOException {
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
+    turns.saveBegins(note);
+    notes.save(ID);
+    turns.executed();
+    turns.end();
+    assertEquals(List.of("again"), told("outcome"));
+  }
+
+  @Test
+  public void copyCountsOnlyWithItsText() throws IOException {
+    assertTrue(admit("COPY_PARAGRAPH", "change page 1 2"));
+    notes.save(ID);
+    assertEquals(Map.of(), stored);
+    notes.save(ID);
+    changeOwner();
+    assertEquals(2, open(3));
+  }
+
+  @Test
+  public void changeWaitsWhileTheNoteIsSerialized() throws Exception {
+    Runnable end = turns.serializes(note);
+    FutureTask<Boolean> change =
+        new FutureTask<>(() -> admit("PATCH_PARAGRAPH", "change page 1 2"));
+    Thread thread = new Thread(change);
+    thread.start();
+    while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+      Thread.yield();
+    }
+    assertFalse(change.isDone());
+    end.run();
+    assertTrue(change.get());
   }
 
   @Test

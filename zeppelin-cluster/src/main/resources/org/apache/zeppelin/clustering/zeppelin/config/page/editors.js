@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The editors of both web interfaces, through the public interfaces of Monaco and Ace. Only they have
+/* The editors of both web interfaces, which are Monaco and Ace. Only they have
  * the text that the page has not sent yet. */
 
 import {hunks} from './text.js';
@@ -13,9 +13,10 @@ const FOCUS_MILLIS = 1500;
 
 /**
  * @param {any} model
+ * @param {() => void} written
  * @returns {Omit<Editor, 'used'>}
  */
-function ofMonaco(model) {
+function ofMonaco(model, written) {
   return {
     read: () => model.getValue(),
     write(text) {
@@ -29,21 +30,27 @@ function ofMonaco(model) {
       model.pushStackElement();
       model.pushEditOperations([], changes, () => null);
       model.pushStackElement();
+      written();
     },
   };
 }
 
 /**
- * @param {any} lines a Document of Ace
+ * @param {any} ace
+ * @param {() => void} written
  * @returns {Omit<Editor, 'used'>}
  */
-function ofAce(lines) {
+function ofAce(ace, written) {
+  const lines = ace.getSession().getDocument();
   return {
     read: () => lines.getValue(),
     write(text) {
       for (const hunk of hunks(lines.getValue(), text.replace(/\r?\n/g, lines.getNewLineCharacter())).reverse()) {
         lines.replace({start: lines.indexToPosition(hunk.from), end: lines.indexToPosition(hunk.to)}, hunk.text);
       }
+      written();
+      /* After a patch, Zeppelin puts the cursor back at this event. It must come before the next key. */
+      ace._signal('input', {});
     },
   };
 }
@@ -65,20 +72,26 @@ export class Editors {
     for (const type of ['pointerdown', 'wheel']) {
       addEventListener(type, () => this.release?.(), {capture: true, passive: true});
     }
+    addEventListener('keydown', ({key, ctrlKey, metaKey, shiftKey}) => {
+      if (ctrlKey || metaKey || /^(Arrow[UD]|Page|Escape)/.test(key) || (shiftKey && key === 'Enter')) {
+        this.release?.();
+      }
+    }, true);
   }
 
   /**
    * @param {string} paragraphId
+   * @param {() => void} written called after each `write`
    * @returns {Editor | undefined}
    */
-  of(paragraphId) {
+  of(paragraphId, written) {
     /** @type {any} */
     const element = document.getElementById(`${paragraphId}_editor`)
       ?? document.querySelector(`[data-testid="${CSS.escape(paragraphId)}"] .monaco-editor[data-uri]`);
     const {monaco} = /** @type {any} */ (window);
     const model = element?.dataset.uri && monaco?.editor.getModel(monaco.Uri.parse(element.dataset.uri));
-    const lines = element?.env?.editor.getSession().getDocument();
-    return model || lines ? {...(model ? ofMonaco(model) : ofAce(lines)), used: this.used.has(element)} : undefined;
+    const editor = model ? ofMonaco(model, written) : element?.env && ofAce(element.env.editor, written);
+    return editor && {...editor, used: this.used.has(element)};
   }
 
   /** For a moment, only the user can move the focus or the view away from the present editor. */
@@ -100,12 +113,17 @@ export class Editors {
     };
     let frame = requestAnimationFrame(stay);
     const timer = setTimeout(() => this.release?.(), FOCUS_MILLIS);
-    HTMLElement.prototype.focus = function (options) {
+    HTMLElement.prototype.focus = function (/** @type {FocusOptions | undefined} */ options) {
       if (!active.isConnected) {
         focus.call(this, options);
       }
     };
-    HTMLElement.prototype.blur = () => {};
+    HTMLElement.prototype.blur = function () {
+      if (this === active) {
+        /* The classic interface has also chosen another paragraph for its shortcuts. A click takes that back. */
+        queueMicrotask(() => active.click());
+      }
+    };
     this.release = () => {
       Object.assign(HTMLElement.prototype, {focus, blur});
       cancelAnimationFrame(frame);

@@ -32,6 +32,8 @@ class LastingSocket extends EventTarget {
     /** @type {(() => void)[]} the page can send while it receives; steps never overlap */
     this.steps = [];
     this.delayTicks = 0;
+    /** Others have the note open, so Zeppelin sends each change of an editor. */
+    this.together = false;
     /** @type {object | undefined} */
     this.oldest = undefined;
     for (const type of ['open', 'message', 'close', 'error']) {
@@ -49,8 +51,8 @@ class LastingSocket extends EventTarget {
     this.exchange = new Exchange(
       crypto.getRandomValues(new Uint32Array(3)).join('x'),
       {
-        show: (message) => this.deliver(JSON.stringify(message)),
-        editor: (id) => editors.of(id),
+        show: (message) => this.show(message),
+        editor: (id) => editors.of(id, () => this.markAsSent(id)),
         shows: (noteId) => location.hash.includes(noteId),
         keepFocus: () => editors.keepFocus(),
         tell: (sentence, unsaved) => banner.tell(sentence, unsaved),
@@ -122,6 +124,26 @@ class LastingSocket extends EventTarget {
     if (this.readyState === NativeSocket.CONNECTING) {
       this.readyState = NativeSocket.OPEN;
       this.dispatchEvent(new Event('open'));
+    }
+  }
+
+  /** @param {import('./note.js').Message} message */
+  show(message) {
+    if (message.op === 'COLLABORATIVE_MODE_STATUS') {
+      this.together = message.data.status;
+    }
+    this.deliver(JSON.stringify(message));
+  }
+
+  /**
+   * Zeppelin would take a merged text for an unsent change of the user. An empty patch ends that. The
+   * status before it lets the classic interface read its editor; the one after it keeps the mode.
+   * @param {string} paragraphId
+   */
+  markAsSent(paragraphId) {
+    if (!this.together) {
+      const alone = {op: 'COLLABORATIVE_MODE_STATUS', data: {status: false}};
+      [alone, {op: 'PATCH_PARAGRAPH', data: {paragraphId, patch: ''}}, alone].forEach((message) => this.show(message));
     }
   }
 
