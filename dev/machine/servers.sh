@@ -35,7 +35,8 @@ java_home() {
 on_machine() {
   local java
   java=$(java_home)
-  machine run "$1" env -i -C "$machine_disk" "PATH=$java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin" \
+  machine run "$1" env -i -C "$machine_disk" \
+    "PATH=$java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/opt/bin" \
     "JAVA_HOME=$java" HOME=/home/zeppelin USER=zeppelin LANG=C.UTF-8 "${@:2}"
 }
 
@@ -69,6 +70,8 @@ boot_machine() {
   for path in "$root"/dev/machine/bin/*; do
     [[ -f $zeppelin/bin/${path##*/} ]] || mounts+=(--bind "$path" "$machine_home/bin/${path##*/}")
   done
+  # Zeppelin calls "python", which Debian does not have.
+  [[ ! -x /usr/bin/python3 ]] || mounts+=(--bind /usr/bin/python3 /opt/bin/python)
   [[ $(machine state "$n") == off ]] || fail "machine $n is already on: use 'start' or 'power-off'"
   rm -rf -- "$here/tmp"
   mkdir -m 1777 -- "$here/tmp"
@@ -108,7 +111,8 @@ start_on_machine() {
   # await_servers reports a failed start, with the log.
   on_machine "$n" "ZEPPELIN_HOME=$machine_home" "ZEPPELIN_CONF_DIR=$machine_disk/conf" \
     "ZEPPELIN_LOG_DIR=$machine_disk/logs" "ZEPPELIN_PID_DIR=$machine_disk/run" \
-    "ZEPPELIN_IDENT_STRING=n$n" "ZEPPELIN_MEM=${ZEPPELIN_MEM:--Xmx512m}" \
+    "ZEPPELIN_IDENT_STRING=n$n" "ZEPPELIN_LOCAL_IP=$(address "$n")" \
+    "ZEPPELIN_MEM=${ZEPPELIN_MEM:--Xmx512m}" \
     "ZEPPELIN_JAVA_OPTS=${options//'{n}'/$n}" "ZEPPELIN_INTP_MEM=${ZEPPELIN_INTP_MEM:--Xmx256m}" \
     "ZEPPELIN_INTP_JAVA_OPTS=-Dzeppelin.cluster.dev=$dir ${intp_options//'{n}'/$n}" \
     "${variables[@]}" setsid --wait bash -c "$start" </dev/null >>"$here/logs/$name.out" 2>&1 ||
