@@ -21,6 +21,11 @@ final class ParagraphOutput {
 
   private static final String TEXT = "TEXT";
 
+  /** A message keeps at least so much appended text for later pages, and at most twice as much. */
+  private static final int KEPT_CHARS = 1 << 20;
+
+  private static final String GAP = "\n[Earlier output is left out while the paragraph runs]\n";
+
   /** Receives the output of the paragraph. A type is a name such as TEXT or HTML. */
   interface Pages {
     void update(int index, String type, String text);
@@ -49,6 +54,12 @@ final class ParagraphOutput {
       this.type = type;
       this.start = start;
       this.startSent = startSent;
+    }
+
+    private void dropOldText() {
+      int dropped = appended.length() - KEPT_CHARS;
+      appended.replace(0, dropped, GAP).trimToSize();
+      appendedSent = appendedSent < dropped ? 0 : appendedSent - dropped + GAP.length();
     }
   }
 
@@ -97,8 +108,13 @@ final class ParagraphOutput {
   /** Adds text, which pages get with the next {@link #send}. */
   synchronized void append(int index, String text) {
     // Zeppelin sends no update before a first line that has no line break.
-    messages.computeIfAbsent(index, any -> new Message(TEXT, "", true)).appended.append(text);
+    Message message = messages.computeIfAbsent(index, any -> new Message(TEXT, "", true));
+    message.appended.append(text);
     unsent.add(index);
+    if (message.appended.length() > 2 * KEPT_CHARS) {
+      send();
+      message.dropOldText();
+    }
   }
 
   synchronized void update(int index, String type, String text) {

@@ -54,6 +54,34 @@ public class ParagraphOutputTest {
   private final Pages pages = new Pages();
   private final ParagraphOutput output = new ParagraphOutput(pages, true);
 
+  /** Zeppelin's own limit of the output does not count the redraws of a progress bar. */
+  @Test
+  public void pageThatOpensLateGetsOnlyTheEndOfAFlood() {
+    String redraws = "\r42 %".repeat(100_000);
+    for (int i = 0; i < 20; i++) {
+      output.append(0, redraws);
+    }
+    output.append(0, "done");
+    output.send();
+    pages.open(output);
+    assertEquals(20 * redraws.length() + 4, pages.all.get(0).get(0).length());
+    String late = pages.all.get(1).get(0);
+    assertTrue("characters: " + late.length(), late.length() < 3_000_000);
+    assertTrue(late.contains("left out") && late.endsWith("42 %done"));
+  }
+
+  @Test
+  public void floodThatIsHeldBackHasTheSameBound() {
+    output.hold();
+    for (int i = 0; i < 20; i++) {
+      output.append(0, "x".repeat(500_000));
+    }
+    output.release();
+    String shown = pages.all.get(0).get(0);
+    assertTrue("characters: " + shown.length(), shown.length() < 3_000_000);
+    assertTrue(shown.contains("left out"));
+  }
+
   @Test
   public void linesAreJoinedAndSentBeforeALaterUpdate() {
     output.append(0, "a");
