@@ -126,9 +126,7 @@ public class TypingIT {
       List<String> ids = cluster.paragraphIds(server, team.get(0).note);
       assertEquals("paragraphs of " + team, 3 + team.size(), ids.size());
       for (Typist typist : team) {
-        assertEquals(
-            ids.size(),
-            typist.editors());
+        assertEquals(ids.size(), typist.editors());
       }
     }
   }
@@ -281,7 +279,11 @@ public class TypingIT {
       typist.await("the paragraph", typist::editors, count -> count == 4);
       typist.type(2);
       typist.browser.press(Typist.SHIFT + Typist.ENTER);
-      JsonObject run = typist.await("the run", () -> cluster.paragraphOf(1, typist.note, typist.paragraphs.get(0)), each -> each.has("results"));
+      JsonObject run =
+          typist.await(
+              "the run",
+              () -> cluster.paragraphOf(1, typist.note, typist.paragraphs.get(0)),
+              each -> each.has("results"));
       assertTrue(run.toString(), run.get("text").getAsString().contains("<" + typist.typed()));
     }
   }

@@ -128,7 +128,7 @@ final class Typist implements AutoCloseable {
   void run() throws IOException, InterruptedException {
     browser.run(
         "probe.box(arguments[0]).querySelector('.icon-control-play, .anticon-play-circle')"
- + ".dispatchEvent(new MouseEvent('click')); return ''",
+            + ".dispatchEvent(new MouseEvent('click')); return ''",
         paragraphs.get(1));
   }
 

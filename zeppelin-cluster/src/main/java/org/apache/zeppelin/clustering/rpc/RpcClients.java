@@ -173,7 +173,9 @@ public final class RpcClients implements AutoCloseable {
 
   /** Fails the calls in progress to a server whose session has ended. */
   public void cut(String host, int port) {
-    pool.cut(InetSocketAddress.createUnresolved(host, port));
+    InetSocketAddress peer = InetSocketAddress.createUnresolved(host, port);
+    sockets.cut(peer);
+    pool.cut(peer);
   }
 
   /** Closes all connections. Calls in progress fail. */

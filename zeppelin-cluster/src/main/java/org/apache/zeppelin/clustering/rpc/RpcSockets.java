@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,6 +33,7 @@ public final class RpcSockets {
   private final SocketFactory clients;
   private final Handshake handshake;
   private final CallIdentity identity;
+  private final Map<Socket, InetSocketAddress> dialling = new ConcurrentHashMap<>();
 
   private RpcSockets(SocketFactory clients, Handshake handshake, CallIdentity identity) {
     this.identity = identity;
@@ -85,6 +88,7 @@ public final class RpcSockets {
    */
   Line dial(String host, int port, int timeoutMillis) throws IOException {
     Socket socket = clients.createSocket();
+    dialling.put(socket, InetSocketAddress.createUnresolved(host, port));
     try {
       InetSocketAddress resolved = new InetSocketAddress(host, port);
       if (resolved.isUnresolved()) {
@@ -95,7 +99,22 @@ public final class RpcSockets {
     } catch (IOException | RuntimeException e) {
       socket.close();
       throw e;
+    } finally {
+      dialling.remove(socket);
     }
+  }
+
+  /** Fails the connects in progress to a server. A silent machine would cost their timeout. */
+  void cut(InetSocketAddress peer) {
+    dialling.forEach((socket, to) -> {
+      try {
+        if (to.equals(peer)) {
+          socket.close();
+        }
+      } catch (IOException e) {
+        // The connect ends at its timeout.
+      }
+    });
   }
 
   Handshake handshake() {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
+import javax.net.ssl.SSLContext;
+import java.util.concurrent.FutureTask;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -237,6 +239,23 @@ public class RpcClientsTest {
     }
     service.check = process -> {};
     clients.call(LOOPBACK, port, 1_000, CHECK);
+  }
+
+  @Test
+  public void cutEndsAConnectThatGetsNoAnswer() throws Exception {
+    SSLContext tls = SSLContext.getDefault();
+    RpcClients clients = new RpcClients(new RpcClientSettings(600_000, 128, 8, 30_000, 30_000, 1024 * 1024),
+        RpcSockets.tls(() -> tls, any -> true), System::nanoTime);
+    toClose.add(clients);
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
+      int port = silent.getLocalPort();
+      FutureTask<Boolean> call = new FutureTask<>(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
+      new Thread(call).start();
+      toClose.add(silent.accept());
+      clients.cut(LOOPBACK, port);
+      ExecutionException e = assertThrows(ExecutionException.class, () -> call.get(60, TimeUnit.SECONDS));
+      assertFalse(((RpcUnreachableException) e.getCause()).mayHaveBeenReceived());
+    }
   }
 
   @Test
