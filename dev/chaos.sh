@@ -9,7 +9,7 @@ usage() {
   cat <<'USAGE'
 usage: dev/chaos.sh [OPTION]...
 
-Starts a cluster of real servers, each in its own network namespace, and causes faults. A seed
+Starts a cluster of real servers, each on a machine of dev/machine.sh, and causes faults. A seed
 determines their schedule. Faults are for example killed and suspended servers, cut connections,
 lost packets, full disks and damaged files; --plan prints them. At the same time clients change
 metadata, edit and run notes, and change permissions. A user without rights tries all operations on
@@ -87,8 +87,6 @@ exec_java() {
 if [[ ${1:-} == --inside ]]; then
   dir=$2 zeppelin=$3
   shift 3
-  # The names of network namespaces are stored in /run. This mount hides them from other processes.
-  mount -t tmpfs chaos /run
   exec_java "$@" &
   ended=0
   wait $! || ended=$?
@@ -151,14 +149,24 @@ if ! $proxies; then
   for program in unshare nsenter ip tc mount; do
     command -v "$program" >/dev/null || without="$program not found (iproute2, util-linux)"
   done
-  if [[ -z $without ]] && ! "${enter[@]}" ip link set lo up 2>/dev/null; then
-    without='this user may not create namespaces (root may)'
+  if [[ -z $without ]] && ! "${enter[@]}" "$root/dev/machine.sh" check 2>/dev/null; then
+    without='this user cannot create machines (see dev/machine.sh check)'
   fi
   if [[ -n $without ]]; then
     say "${0##*/}: $without: using proxies between the servers instead"
     proxies=true
   fi
 fi
+
+# The control groups of machines outlast the namespaces. They are empty shortly after these.
+remove_machines() {
+  local machine
+  for machine in "$dir"/machines/*; do
+    # This file has a pid of the namespace that has ended.
+    rm -f -- "$machine/init"
+    "$root/dev/machine.sh" remove "$machine" || true
+  done
+}
 
 # Ends all processes of a run. With namespaces, SIGKILL to the process that created them makes the
 # kernel end all processes in them; it ignores other signals. With proxies, the program and its
@@ -170,6 +178,7 @@ end_run() {
   running=''
   if ! $proxies; then
     kill -KILL "$group" 2>/dev/null || true
+    remove_machines
     return 0
   fi
   while kill -TERM -- "-$group" 2>/dev/null; do
@@ -202,6 +211,7 @@ run_in_namespaces() {
   running=$!
   wait "$running" || ended=$?
   running=''
+  remove_machines
   return "$ended"
 }
 

@@ -18,18 +18,8 @@ cp -r -- "$assembled/war" .
 sed '/file.File=/d; s/FileAppender/ConsoleAppender/' "$assembled/conf/log4j.properties" \
   >conf/log4j.properties
 
-if [[ -f bin/zeppelin.sh ]]; then
-  "$repository/dev/install.sh" --no-verify --jar "$module" "$image"
-else
-  # The Zeppelin from the Maven repository has no scripts.
-  cp -- "$module" lib/module.jar
-  cat >bin/zeppelin.sh <<'SCRIPT'
-#!/bin/sh
-export ZEPPELIN_IDENT_STRING=zeppelin
-exec "$JAVA_HOME/bin/java" $JAVA_OPTS $ZEPPELIN_JAVA_OPTS $ZEPPELIN_MEM -javaagent:lib/module.jar \
-  -Dlog4j.configuration=file:conf/log4j.properties -cp 'conf:lib/*' \
-  org.apache.zeppelin.server.ZeppelinServer
-SCRIPT
-fi
+# The Zeppelin from the Maven repository has no scripts.
+[[ -f bin/zeppelin.sh ]] || cp -- "$repository"/dev/machine/bin/* bin/
+"$repository/dev/install.sh" --no-verify --jar "$module" "$image"
 chmod -R a+rX .
 chmod -R 775 bin logs run conf

@@ -48,7 +48,7 @@ final class CronNotes {
   }
 
   private Path file(String note) {
-    return servers.dir().resolve("ran-" + note);
+    return servers.shared().resolve("ran-" + note);
   }
 
   /** Removes the schedules, so that no note runs during the checks. */

@@ -39,7 +39,8 @@ public final class Main {
       }
       Path dir = Path.of(System.getProperty("chaos.dir"));
       String script = System.getProperty("cluster.script");
-      try (Network network = PROXIES ? proxies(options, dir) : Namespaces.make(options.servers)) {
+      try (Network network =
+          PROXIES ? proxies(options, dir) : Namespaces.make(options.servers, dir)) {
         Disks disks =
             PROXIES ? LockedFolders.in(dir) : new SmallDisks(options.notes, options.largeNotes);
         Stream.of(network.remark(), disks.remark())

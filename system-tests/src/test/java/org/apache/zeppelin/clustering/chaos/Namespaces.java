@@ -2,67 +2,59 @@
 package org.apache.zeppelin.clustering.chaos;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.real.RealCluster;
 
 /**
- * Gives each server its own network namespace. A bridge connects them with the namespace of this
- * tool, which reaches every server during all faults. The kernel removes them when the tool ends.
+ * Gives each server a machine of {@code dev/machine.sh}, and disturbs the links between them. This
+ * tool reaches every server during all faults. The kernel removes the machines when the tool ends.
  */
 final class Namespaces implements Network {
 
-  private static final String NET = "10.77.0.";
-  private static final String HUB = NET + "254";
+  /** Always free, because the tool has a network namespace of its own. */
+  private static final String SUBNET = "0";
 
-  /** Prefix of the names of the namespaces. The number of the server follows. */
-  private static final String NAMES = "chaos";
+  private static final String NET = "198.18." + SUBNET + ".";
 
   /** Faults that need nftables, because routes cannot make them. */
   private static final Set<Fault.Kind> FILTERED =
       EnumSet.of(Fault.Kind.LOSS, Fault.Kind.RESET, Fault.Kind.REJECT);
 
   private final int servers;
+  private final Path dir;
   private final boolean filters;
   private final boolean delays;
   private final Drops drops = new Drops();
 
-  private Namespaces(int servers, boolean filters, boolean delays) {
+  private Namespaces(int servers, Path dir, boolean filters, boolean delays) {
+    this.dir = dir;
     this.servers = servers;
     this.filters = filters;
     this.delays = delays;
   }
 
-  /** Creates the namespaces. Fails if the system does not permit them. */
-  static Namespaces make(int servers) throws IOException, InterruptedException {
+  /** Finds out which faults the kernel supports. {@code dev/cluster.sh} creates the machines. */
+  static Namespaces make(int servers, Path dir) throws IOException, InterruptedException {
     Shell.run("ip", "link", "set", "lo", "up");
-    Shell.run("ip", "link", "add", "hub", "type", "bridge");
-    Shell.run("ip", "addr", "add", HUB + "/24", "dev", "hub");
-    Shell.run("ip", "link", "set", "hub", "up");
-    for (int n = 1; n <= servers; n++) {
-      String name = NAMES + n;
-      Shell.run("ip", "netns", "add", name);
-      Shell.run(
-          "ip", "link", "add", "port" + n, "type", "veth", "peer", "name", "eth0", "netns", name);
-      Shell.run("ip", "link", "set", "port" + n, "master", "hub", "up");
-      Shell.run("ip", "-n", name, "addr", "add", NET + n + "/24", "dev", "eth0");
-      Shell.run("ip", "-n", name, "link", "set", "eth0", "up");
-      Shell.run("ip", "-n", name, "link", "set", "lo", "up");
-    }
     return new Namespaces(
-        servers, Shell.works(in(1, "nft", "add", "table", "inet", "chaos")), netem());
+        servers,
+        dir,
+        Shell.works("unshare", "--net", "nft", "add", "table", "inet", "chaos"),
+        Shell.works("unshare", "--net", "tc", "qdisc", "add", "dev", "lo", "root", "netem"));
   }
 
-  /** Returns true if the kernel can delay packets. */
-  private static boolean netem() throws InterruptedException {
-    boolean possible =
-        Shell.works(in(1, "tc", "qdisc", "add", "dev", "eth0", "root", "netem", "delay", "1ms"));
-    if (possible) {
-      Shell.works(in(1, "tc", "qdisc", "del", "dev", "eth0", "root"));
+  /** Gives each machine its own range of pids, because the checks identify a process by its pid. */
+  @Override
+  public void started() throws IOException, InterruptedException {
+    for (int n = 1; n <= servers; n++) {
+      String first = "$(($(cat pid_max) / " + (servers + 1) + " * " + n + "))";
+      Shell.run(in(n, "sh", "-c", "cd /proc/sys/kernel && echo " + first + " >ns_last_pid"));
     }
-    return possible;
   }
 
   @Override
@@ -77,7 +69,7 @@ final class Namespaces implements Network {
 
   @Override
   public List<String> options() {
-    return List.of("--netns", NAMES);
+    return List.of("--machines", "--subnet", SUBNET);
   }
 
   @Override
@@ -103,8 +95,9 @@ final class Namespaces implements Network {
         : "";
   }
 
-  private static String[] in(int server, String... command) {
-    List<String> all = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + NAMES + server));
+  private String[] in(int server, String... command) {
+    List<String> all = new ArrayList<>(List.of(RealCluster.machineScript(), "run-as-root"));
+    all.add(dir.resolve("machines/" + server).toString());
     all.addAll(List.of(command));
     return all.toArray(new String[0]);
   }
@@ -152,15 +145,14 @@ final class Namespaces implements Network {
 
   /** Cuts the server off by blackhole routes, where nftables is missing. */
   private void routes(int server) throws IOException, InterruptedException {
-    String name = NAMES + server;
     for (int other = 1; other <= servers; other++) {
       boolean dropped = drops.percent(server, other) == Drops.ALL;
       String route = address(other) + "/32";
-      boolean there = Shell.run("ip", "-n", name, "route", "show", route).contains("blackhole");
+      boolean there = Shell.run(in(server, "ip", "route", "show", route)).contains("blackhole");
       if (dropped && !there) {
-        Shell.run("ip", "-n", name, "route", "add", "blackhole", route);
+        Shell.run(in(server, "ip", "route", "add", "blackhole", route));
       } else if (!dropped && there) {
-        Shell.run("ip", "-n", name, "route", "del", "blackhole", route);
+        Shell.run(in(server, "ip", "route", "del", "blackhole", route));
       }
     }
   }
@@ -181,8 +173,7 @@ final class Namespaces implements Network {
   }
 
   /** Sets the queueing discipline for the packets of the server; see tc(8). */
-  private static void queue(int server, String... discipline)
-      throws IOException, InterruptedException {
+  private void queue(int server, String... discipline) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("tc", "qdisc", "add", "dev", "eth0", "root"));
     command.addAll(List.of(discipline));
     Shell.run(in(server, command.toArray(new String[0])));

@@ -170,7 +170,7 @@ final class Nemesis {
         List<String> managed = targets.managed(first);
         servers.signal(first, "STOP");
         for (String pid : managed) {
-          Shell.works("kill", "-KILL", pid);
+          servers.processes().signal(pid, "KILL");
         }
         last(fault);
         servers.signal(first, "CONT");
@@ -272,12 +272,12 @@ final class Nemesis {
     }
     String pid = String.valueOf(pids.get((int) (fault.choice % pids.size())));
     if (fault.kind == Fault.Kind.KILL_PROCESS) {
-      Shell.works("kill", "-KILL", pid);
+      servers.processes().signal(pid, "KILL");
       return;
     }
-    Shell.works("kill", "-STOP", pid);
+    servers.processes().signal(pid, "STOP");
     last(fault);
-    Shell.works("kill", "-CONT", pid);
+    servers.processes().signal(pid, "CONT");
   }
 
   private void restart(int server) {

@@ -26,6 +26,9 @@ interface Network extends AutoCloseable {
    */
   List<String> jvmOptions();
 
+  /** Called once, after the first start of the servers and before any client works. */
+  default void started() throws IOException, InterruptedException {}
+
   /** Returns how faults differ from those of a real network; empty if they do not. */
   String remark();
 

@@ -201,6 +201,8 @@ final class NoteRunClients {
         }
       }
       Files.writeString(note.file, REQUEST, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      // On a machine, the interpreter process appends as another user.
+      Files.setAttribute(note.file, "unix:mode", 0666);
       Request request = new Request(way);
       note.requests.add(request);
       if (way == Way.BROWSER) {
@@ -222,7 +224,7 @@ final class NoteRunClients {
 
   /** Returns null if a call fails. */
   private Note create(int server, String name) throws InterruptedException {
-    Path file = servers.dir().resolve("ran-" + name);
+    Path file = servers.shared().resolve("ran-" + name);
     List<Map<String, String>> paragraphs = new ArrayList<>();
     for (int n = 1; n <= PARAGRAPHS; n++) {
       String text = "%%" + SETTING + "\nappend %1$s begin %2$d\nsleep %3$d\nappend %1$s end %2$d";

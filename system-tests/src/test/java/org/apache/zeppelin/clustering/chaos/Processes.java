@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,8 +55,36 @@ final class Processes {
     return "ZX ".indexOf(state(PROC.resolve(pid + ""))) < 0;
   }
 
-  /** Returns the interpreter group of each running process by its pid. */
+  /**
+   * Returns the interpreter group of each running process by the pid that it has on its machine and
+   * in the metadata.
+   */
   Map<Long, String> interpreters() throws IOException {
+    Map<Long, String> found = new TreeMap<>();
+    onHost().forEach((pid, group) -> pidOnMachine(pid).ifPresent(own -> found.put(own, group)));
+    return found;
+  }
+
+  /** Sends a signal to the process with this pid of {@link #interpreters}, if it runs. */
+  void signal(String pid, String signal) throws IOException, InterruptedException {
+    for (long each : onHost().keySet()) {
+      if (pidOnMachine(each).equals(Optional.of(Long.valueOf(pid)))) {
+        Shell.works("kill", "-" + signal, String.valueOf(each));
+      }
+    }
+  }
+
+  /** Empty if the process has ended. */
+  private static Optional<Long> pidOnMachine(long pid) {
+    return strings(PROC.resolve(pid + "/status")).stream()
+        .flatMap(String::lines)
+        .filter(line -> line.startsWith("Pid:") || line.startsWith("NSpid:"))
+        .map(line -> Long.valueOf(line.substring(line.lastIndexOf('\t') + 1)))
+        .reduce((outer, inner) -> inner)
+        .filter(own -> own != 0);
+  }
+
+  private Map<Long, String> onHost() throws IOException {
     Map<Long, String> found = new TreeMap<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(PROC, "[1-9]*")) {
       for (Path each : all) {
@@ -73,11 +102,12 @@ final class Processes {
   }
 
   /**
-   * Returns the pids of running processes that the server launched, also before its last restart.
+   * Returns the host's pids of running processes that the server launched, also before its last
+   * restart.
    */
   List<Long> launchedBy(String serverId) throws IOException {
     String variable = "ZEPPELIN_CLUSTER_LAUNCHED_BY=" + serverId;
-    return interpreters().keySet().stream()
+    return onHost().keySet().stream()
         .filter(pid -> strings(PROC.resolve(pid + "").resolve("environ")).contains(variable))
         .collect(Collectors.toList());
   }

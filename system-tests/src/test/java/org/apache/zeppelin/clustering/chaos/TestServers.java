@@ -64,6 +64,11 @@ final class TestServers {
     return dir;
   }
 
+  /** Returns the directory that the tool and all servers have at the same path. */
+  Path shared() {
+    return dir.resolve("shared");
+  }
+
   Set<Integer> away() {
     return away;
   }
@@ -149,7 +154,7 @@ final class TestServers {
    * @param older jar of the module for the last server; empty for the same as on the others
    */
   void up(String zeppelin, String older, Disks disks) throws IOException, InterruptedException {
-    AgentJar.write(dir);
+    AgentJar.write(Files.createDirectories(shared()));
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);
     List<String> logins = new ArrayList<>(Files.readAllLines(shiro));
@@ -165,9 +170,11 @@ final class TestServers {
     List<String> command =
         new ArrayList<>(List.of(script, "up", "--dir", dir + "", "--servers", count() + ""));
     command.addAll(List.of("--port", HTTP_PORT + ""));
-    command.addAll(
-        List.of("--hosts", all().stream().map(network::address).collect(Collectors.joining(","))));
     command.addAll(network.options());
+    if (!command.contains("--machines")) {
+      command.add("--hosts");
+      command.add(all().stream().map(network::address).collect(Collectors.joining(",")));
+    }
     command.addAll(List.of("--shiro", shiro.toString()));
     for (String setting :
         List.of(
@@ -200,6 +207,7 @@ final class TestServers {
       command.addAll(List.of("--module", count() + ":" + older));
     }
     Shell.run(environment(), "", command.toArray(new String[0]));
+    network.started();
   }
 
   /** The browsers of all clients that are connected to the servers. */
@@ -216,7 +224,7 @@ final class TestServers {
         options.jvm()
             + jvm
             + " -javaagent:"
-            + AgentJar.in(dir)
+            + AgentJar.in(shared())
             + "="
             + AGENT_PORT
             + ",changes,suspended",
@@ -230,7 +238,7 @@ final class TestServers {
    * Creates the shared secret. With it, the servers encrypt their connections, as in production.
    */
   private Path secret() throws IOException {
-    Path file = dir.resolve("secret");
+    Path file = shared().resolve("secret");
     Files.writeString(file, UUID.randomUUID().toString());
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     return file;

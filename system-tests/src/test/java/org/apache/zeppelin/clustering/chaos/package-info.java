@@ -2,11 +2,11 @@
 
 /**
  * Faults while clients work. {@code Schedule} computes the faults, {@code Nemesis} makes them, and
- * {@code Trial} starts the clients and their checks. Each server has its own network namespace,
- * which ends with the tool. The clients reach every server, whatever the faults are. An agent in
- * each server ({@code chaos.agent}, which never ships) gives access to its metadata, and records
- * what the log says about processes, owners and firings. The clients' keys are {@code
- * lock/chaos-...}, which the module does not use.
+ * {@code Trial} starts the clients and their checks. Each server has its own machine, which ends
+ * with the tool. The clients reach every server, whatever the faults are. An agent in each server
+ * ({@code chaos.agent}, which never ships) gives access to its metadata, and records what the log
+ * says about processes, owners and firings. The clients' keys are {@code lock/chaos-...}, which the
+ * module does not use.
  *
  * <h2>Disks</h2>
  *

@@ -35,7 +35,7 @@ final class Kubelet {
   static final String SLICES =
       "/apis/discovery.k8s.io/v1/namespaces/" + NAMESPACE + "/endpointslices";
 
-  private static final String NET = "10.77.0.";
+  private static final String NET = "198.18.0.";
   static final String NODE_ADDRESS = NET + "254";
 
   /** DNS publishes an address so long after its EndpointSlice, when its server has started. */
@@ -72,11 +72,8 @@ final class Kubelet {
 
   /** Creates a bridge in the network namespace of this JVM, which has no other network. */
   static void makeNetwork() throws IOException, InterruptedException {
-    Shell.run("mount", "-t", "tmpfs", "run", "/run");
     Shell.run("ip", "link", "set", "lo", "up");
-    Shell.run("ip", "link", "add", "hub", "address", "02:00:00:00:00:01", "type", "bridge");
-    Shell.run("ip", "addr", "add", NODE_ADDRESS + "/24", "dev", "hub");
-    Shell.run("ip", "link", "set", "hub", "up");
+    Shell.run(RealCluster.machineScript(), "add-subnet", "node", "0");
   }
 
   void start() throws IOException, InterruptedException {

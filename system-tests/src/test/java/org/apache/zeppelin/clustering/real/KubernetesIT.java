@@ -83,12 +83,10 @@ public class KubernetesIT {
   @Test
   public void theClusterKeepsItsNotesAndMembersInKubernetes() throws Exception {
     assumeInstalled("helm", "kubectl", "etcd", "kube-apiserver", "kube-controller-manager");
-    assumeInstalled("unshare", "nsenter", "ip", "flock", "openssl");
+    assumeInstalled("flock", "openssl");
     List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--pid"));
     command.addAll(List.of("--fork", "--kill-child", "--mount-proc"));
-    assumeTrue(
-        "this user may not create namespaces (root may)",
-        Shell.works("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc", "true"));
+    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     Path dir = Files.createDirectory(folder.getRoot().toPath().resolve("kubernetes"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(RealCluster.FAST_START.split(" ")));

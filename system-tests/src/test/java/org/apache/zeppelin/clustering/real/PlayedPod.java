@@ -19,14 +19,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.chaos.Shell;
 
 /**
- * Runs a pod as a real server in namespaces of its own, with the user, environment, mounts, probes
- * and preStop hook of the pod's object. Reports its status to the API server.
+ * Runs a pod as a real server on a machine of {@code dev/machine.sh}, with the user, environment,
+ * mounts, probes and preStop hook of the pod's object. Reports its status to the API server.
  */
 final class PlayedPod {
 
@@ -41,7 +42,7 @@ final class PlayedPod {
   private final JsonObject pod;
   private final JsonObject container;
   private final Map<String, Path> volumes;
-  private final String network;
+  private final Path machine;
   private final Path log;
   private final long logStart;
   private final CountDownLatch deleted = new CountDownLatch(1);
@@ -61,7 +62,7 @@ final class PlayedPod {
     this.volumes = volumes;
     name = text(pod, "metadata.name");
     container = objects(pod, "spec.containers").get(0);
-    network = "pod" + address.substring(address.lastIndexOf('.') + 1);
+    machine = dir.resolve("machines").resolve(address);
     // Where LogExcerpts and OpenClusters expect it.
     int server = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) + 1;
     log = Files.createDirectories(dir.resolve("n" + server + "/logs")).resolve("zeppelin.log");
@@ -104,25 +105,20 @@ final class PlayedPod {
   /** Returns when the pod has ended. Restarts a container that ends by itself, and reports that. */
   void run(Consumer<Object> faults, Runnable restarted) {
     try {
-      Shell.run("ip", "netns", "add", network);
-      Shell.run(
-          "ip", "link", "add", network, "type", "veth", "peer", "name", "eth0", "netns", network);
-      Shell.run("ip", "link", "set", network, "master", "hub", "up");
-      Shell.run("ip", "-n", network, "addr", "add", address + "/24", "dev", "eth0");
-      Shell.run("ip", "-n", network, "link", "set", "eth0", "up");
-      Shell.run("ip", "-n", network, "link", "set", "lo", "up");
       do {
         if (process != null) {
           restarted.run();
+          powerOff();
         }
         report(false);
-        process = start(containerCommand());
+        boot();
+        process = start(List.of("bin/zeppelin.sh"));
         watch();
       } while (!deleted.await(1, TimeUnit.SECONDS));
       if (!killed) {
         terminate();
       }
-      Shell.run("ip", "link", "delete", network);
+      powerOff();
       api.call(
           "DELETE",
           Kubelet.CORE + "/pods/" + name,
@@ -132,27 +128,36 @@ final class PlayedPod {
     }
   }
 
-  private List<String> containerCommand() throws IOException {
+  /** Each container gets a new root directory. */
+  private void boot() throws IOException, InterruptedException {
     List<String> command =
-        new ArrayList<>(
-            List.of("nsenter", "--net=/run/netns/" + network, "unshare", "--mount", "--uts"));
-    command.addAll(List.of("--pid", "--fork", "bash", KubernetesIT.script("container.sh")));
-    command.add(Files.createDirectories(dir.resolve("root")).toString());
-    command.addAll(List.of(dir + "/image", dir + "/dns", name));
+        new ArrayList<>(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
+    command.addAll(List.of(RealCluster.machineScript(), "boot", machine.toString(), name, address));
     command.add(security("runAsUser") + ":" + security("runAsGroup"));
-    command.add(security("fsGroup"));
+    command.addAll(List.of("--group", security("fsGroup")));
+    command.addAll(List.of("--layer", dir + "/image", "/opt/zeppelin"));
+    command.addAll(List.of("--bind", dir + "/dns", "/dns", "--hosts", "/dns/hosts"));
     for (JsonObject mount : objects(container, "volumeMounts")) {
+      command.add("--bind");
       command.add(volumes.get(text(mount, "name")).resolve(text(mount, "subPath")).toString());
       command.add(text(mount, "mountPath"));
     }
-    return command;
+    Shell.run(command.toArray(new String[0]));
+  }
+
+  private void powerOff() throws IOException, InterruptedException {
+    Shell.run(RealCluster.machineScript(), "power-off", machine.toString());
   }
 
   private String security(String field) {
     return text(pod, "spec.securityContext." + field);
   }
 
-  private Process start(List<String> command) throws IOException {
+  /** Runs a program in the container, as the only child of the returned process. */
+  private Process start(List<String> program) throws IOException {
+    List<String> command = new ArrayList<>(List.of(RealCluster.machineScript(), "run"));
+    command.addAll(List.of(machine.toString(), "env", "-C", "/opt/zeppelin"));
+    command.addAll(program);
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -210,14 +215,14 @@ final class PlayedPod {
   private void terminate() throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(graceSeconds);
     for (ProcessHandle first : process.children().toArray(ProcessHandle[]::new)) {
-      List<String> command = new ArrayList<>(List.of("nsenter", "--target=" + first.pid()));
-      command.addAll(List.of("--mount", "--net", "--uts", "--pid", "--root", "--wd"));
-      command.add("--setuid=" + security("runAsUser"));
-      command.add("--setgid=" + security("runAsGroup"));
+      List<String> command = new ArrayList<>();
       at(container, "lifecycle.preStop.exec.command")
           .getAsJsonArray()
           .forEach(word -> command.add(word.getAsString()));
-      start(command).waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      // A container ends with its main process, also during the hook.
+      CompletableFuture.anyOf(start(command).onExit(), process.onExit())
+          .completeOnTimeout(null, end - System.nanoTime(), TimeUnit.NANOSECONDS)
+          .join();
       first.destroy();
     }
     if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
