@@ -72,6 +72,7 @@ final class Kubelet {
 
   /** Creates a bridge in the network namespace of this JVM, which has no other network. */
   static void makeNetwork() throws IOException, InterruptedException {
+    Shell.run("mount", "-t", "tmpfs", "run", "/run");
     Shell.run("ip", "link", "set", "lo", "up");
     Shell.run(RealCluster.machineScript(), "add-subnet", "node", "0");
   }
