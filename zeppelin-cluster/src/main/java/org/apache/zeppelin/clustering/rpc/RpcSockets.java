@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.SocketFactory;
@@ -106,15 +106,16 @@ public final class RpcSockets {
 
   /** Fails the connects in progress to a server. A silent machine would cost their timeout. */
   void cut(InetSocketAddress peer) {
-    dialling.forEach((socket, to) -> {
-      try {
-        if (to.equals(peer)) {
-          socket.close();
-        }
-      } catch (IOException e) {
-        // The connect ends at its timeout.
-      }
-    });
+    dialling.forEach(
+        (socket, to) -> {
+          try {
+            if (to.equals(peer)) {
+              socket.close();
+            }
+          } catch (IOException e) {
+            // The connect ends at its timeout.
+          }
+        });
   }
 
   Handshake handshake() {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
-import javax.net.ssl.SSLContext;
-import java.util.concurrent.FutureTask;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -22,9 +20,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -244,8 +244,11 @@ public class RpcClientsTest {
   @Test
   public void cutEndsAConnectThatGetsNoAnswer() throws Exception {
     SSLContext tls = SSLContext.getDefault();
-    RpcClients clients = new RpcClients(new RpcClientSettings(600_000, 128, 8, 30_000, 30_000, 1024 * 1024),
-        RpcSockets.tls(() -> tls, any -> true), System::nanoTime);
+    RpcClients clients =
+        new RpcClients(
+            new RpcClientSettings(600_000, 128, 8, 30_000, 30_000, 1024 * 1024),
+            RpcSockets.tls(() -> tls, any -> true),
+            System::nanoTime);
     toClose.add(clients);
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
       int port = silent.getLocalPort();
@@ -253,7 +256,8 @@ public class RpcClientsTest {
       new Thread(call).start();
       toClose.add(silent.accept());
       clients.cut(LOOPBACK, port);
-      ExecutionException e = assertThrows(ExecutionException.class, () -> call.get(60, TimeUnit.SECONDS));
+      ExecutionException e =
+          assertThrows(ExecutionException.class, () -> call.get(60, TimeUnit.SECONDS));
       assertFalse(((RpcUnreachableException) e.getCause()).mayHaveBeenReceived());
     }
   }
