@@ -377,9 +377,8 @@
   </property>
   <property>
     <name>zeppelin.cluster.page.failover</name>
-    <value>false</value>
-    <description>For tests only: with true, code completion can garble the text of a paragraph.
-      Whether a script in Zeppelin's pages keeps typed text and moves the page to another
+    <value>true</value>
+    <description>Whether a script in Zeppelin's pages keeps typed text and moves the page to another
       server after a failure. With false, a page loads its note again when a server stops, and loses
       the text that it has not sent.</description>
   </property>

@@ -115,6 +115,12 @@ scenario('another note opens when the changes are saved', (world, tab) => {
   assert.deepEqual([world.texts()[0], tab.noteId], ['mine', 'm']);
 });
 
+scenario('edits after a clone go to the clone, also if the page does not ask for it', (world, tab) => {
+  tab.exchange.fromServer({op: 'NEW_NOTE', data: {note: {id: 'm'}}});
+  world.settle();
+  assert.deepEqual([tab.shown, tab.noteId], [['NEW_NOTE', 'NOTE'], 'm']);
+});
+
 scenario('text is saved that is typed while another note cannot load', (world, tab) => {
   tab.exchange.disconnected();
   tab.send('GET_NOTE', {id: 'm'});

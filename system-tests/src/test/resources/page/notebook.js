@@ -64,6 +64,8 @@
     area.onkeydown = ({ctrlKey, altKey, shiftKey, key}) => {
       if (ctrlKey && altKey && key === 'b') {
         send('INSERT_PARAGRAPH', {index: [...list.children].indexOf(box) + 1});
+      } else if (ctrlKey && key === '.') {
+        send('COMPLETION', {id: area.name, buf: area.value, cursor: area.selectionStart});
       } else if (shiftKey && key === 'Enter') {
         button.click();
       }

@@ -48,13 +48,7 @@ final class Office implements AutoCloseable {
     Logins.writeShared(shiro);
     RealCluster servers =
         RealCluster.onMachines(
-            dir.resolve("cluster"),
-            SERVERS,
-            "--fresh",
-            "--set",
-            "zeppelin.cluster.page.failover=true",
-            "--shiro",
-            shiro.toString());
+            dir.resolve("cluster"), SERVERS, "--fresh", "--shiro", shiro.toString());
     parts.register(servers::close);
     cluster = servers.asSoonAsPossible(SERVERS, "ann", PASSWORDS.get("ann"));
     cluster.awaitOnline(SERVERS);

@@ -288,6 +288,25 @@ public class TypingIT {
     }
   }
 
+  /** The request has the editor's text, which the page has not sent as a change. */
+  @Test
+  public void codeCompletionIsNotTakenForAnEdit() throws Exception {
+    Typist typist = singles.get(1);
+    office.seat(List.of(typist), 2, 1);
+    typist.type(2);
+    typist.browser.press(Typist.CONTROL + ".");
+    typist.await(
+        "the answer", () -> typist.ask("probe.log"), log -> log.contains("COMPLETION_LIST"));
+    typist.browser.type(Typist.ESCAPE + Typist.LEFT.repeat(2) + "_");
+    String text = typist.text();
+    typist.leaveEditor();
+
+    assertEquals(
+        text,
+        typist.await("the save", () -> office.savedText(1, typist), saved -> saved.contains("_")));
+    assertEquals("", typist.notices());
+  }
+
   /** Types into a dead connection, which the page detects only after the event. */
   private static void typeUnheard(Typist typist, Office.Event meanwhile) throws Exception {
     office.seat(List.of(typist), 2, 1);

@@ -15,6 +15,7 @@ final class Typist implements AutoCloseable {
   static final String SHIFT = "\uE008";
   static final String CONTROL = "\uE009";
   static final String ALT = "\uE00A";
+  static final String ESCAPE = "\uE00C";
   static final String END = "\uE010";
   static final String HOME = "\uE011";
   static final String LEFT = "\uE012";

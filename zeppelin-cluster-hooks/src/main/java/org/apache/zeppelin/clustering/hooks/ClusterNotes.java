@@ -62,4 +62,7 @@ public interface ClusterNotes {
 
   /** Called before a note is converted to JSON. The result is run afterwards. */
   Runnable serializes(Note note);
+
+  /** True while this thread handles a message of a page that has the script of the module. */
+  boolean servesScript();
 }

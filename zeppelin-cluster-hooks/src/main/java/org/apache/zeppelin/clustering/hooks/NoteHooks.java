@@ -35,6 +35,11 @@ final class NoteHooks {
             .method("toJson", new String[0])
             .advice("NotebookHooks$Serialize"));
     hooks.add(
+        Hook.forPurpose("complete code without changing its paragraph")
+            .in("notebook.Note")
+            .method("completion", STRING, STRING, "int", SUBJECT)
+            .advice("NotebookHooks$Complete"));
+    hooks.add(
         Hook.forPurpose("submit no paragraph to an idle process that is about to be stopped")
             .in("notebook.Paragraph")
             .method("execute", STRING, "boolean")

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.InterpreterCompletion;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
@@ -35,6 +36,36 @@ final class NotebookHooks {
     static void exit(@Advice.Enter Runnable end) {
       if (end != null) {
         end.run();
+      }
+    }
+  }
+
+  /**
+   * Zeppelin makes the editor's text the text of the paragraph, and tells no page. The script would
+   * merge it with itself, like the edit of a colleague.
+   */
+  static final class Complete {
+    private Complete() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter() {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.notes().servesScript();
+    }
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter boolean skipped,
+        @Advice.This Note note,
+        @Advice.Argument(0) String paragraphId,
+        @Advice.Argument(1) String buffer,
+        @Advice.Argument(2) int cursor,
+        @Advice.Argument(3) AuthenticationInfo user,
+        @Advice.Return(readOnly = false) List<InterpreterCompletion> completions) {
+      if (skipped) {
+        Paragraph copy = new Paragraph(note.getParagraph(paragraphId));
+        copy.setAuthenticationInfo(user);
+        completions = copy.completion(buffer, cursor);
       }
     }
   }

@@ -139,6 +139,16 @@ public final class DelayedSaves implements AutoCloseable {
     return Optional.of(end);
   }
 
+  /** Begins the save of the note's changes without waiting for the next tick. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed save is reported and repeated.
+  public synchronized void hurry(String noteId) {
+    Unsaved note = unsaved.get(noteId);
+    if (note != null && !note.started && note.pauseTicks == 0) {
+      note.started = true;
+      start(noteId, note);
+    }
+  }
+
   /** True while a {@linkplain #postpone postponed} save of the note has not ended. */
   public synchronized boolean hasPostponed(String noteId) {
     return has(noteId) && !unsaved.get(noteId).postponed.isEmpty();

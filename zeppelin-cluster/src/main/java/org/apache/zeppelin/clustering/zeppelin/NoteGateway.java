@@ -85,6 +85,11 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
+  public boolean servesScript() {
+    return joined.present().map(member -> member.pageTurns().isMarked()).orElse(false);
+  }
+
+  @Override
   public Runnable serializes(Note note) {
     return joined.present().map(member -> member.pageTurns().serializes(note)).orElse(() -> {});
   }

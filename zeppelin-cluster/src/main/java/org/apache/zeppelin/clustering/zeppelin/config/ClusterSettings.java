@@ -159,7 +159,7 @@ public final class ClusterSettings {
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
             reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000),
             reader.number("zeppelin.cluster.note.idle.max.bytes", 64 << 20, 0));
-    this.pageFailover = reader.flag("zeppelin.cluster.page.failover");
+    this.pageFailover = reader.flag("zeppelin.cluster.page.failover", true);
     this.maxNotes = reader.whole("zeppelin.cluster.notes.max", 150_000, 1);
     this.logins =
         new LoginSettings(

@@ -328,6 +328,10 @@ public final class PageTurns {
       saves.whenSaved(
           turn.note.getId(),
           kept -> turn.tell(kept && !isLost(turn.note) ? Outcome.SAVED : Outcome.FAILED, Map.of()));
+      if (turn.previous < turn.mark.round) {
+        // The first change of a round has all text that was typed during the interruption.
+        saves.hurry(turn.note.getId());
+      }
     }
     discard();
   }

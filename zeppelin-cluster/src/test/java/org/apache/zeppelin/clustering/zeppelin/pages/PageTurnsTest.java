@@ -6,6 +6,8 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
@@ -28,6 +30,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.mockito.ArgumentCaptor;
 
 /** Handles messages as the router does, with a storage that keeps only what was saved. */
 public class PageTurnsTest {
@@ -35,7 +38,8 @@ public class PageTurnsTest {
 
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
-  private final DelayedSaves saves = new DelayedSaves(owners, notes, mock(ExecutorService.class));
+  private final ExecutorService savers = mock(ExecutorService.class);
+  private final DelayedSaves saves = new DelayedSaves(owners, notes, savers);
   private final List<String> receipts = new CopyOnWriteArrayList<>();
   private Map<String, Object> stored = Map.of();
   private final List<String> outdated = new ArrayList<>();
@@ -118,6 +122,18 @@ public class PageTurnsTest {
     assertEquals(List.of("done", "failed"), told("outcome"));
     changeOwner();
     assertEquals(2, open(4));
+  }
+
+  @Test
+  public void onlyTheFirstChangeOfARoundIsSavedAtOnce() throws IOException {
+    type("change page 1 2");
+    ArgumentCaptor<Runnable> save = ArgumentCaptor.forClass(Runnable.class);
+    verify(savers).execute(save.capture());
+    save.getValue().run();
+    assertEquals(List.of("done", "saved"), told("outcome"));
+
+    type("change page 1 3");
+    verifyNoMoreInteractions(savers);
   }
 
   @Test

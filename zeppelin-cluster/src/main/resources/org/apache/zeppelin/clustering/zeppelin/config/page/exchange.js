@@ -314,6 +314,10 @@ export class Exchange {
       }
     } else if (op === 'NOTE' && (this.noteId() || this.announced)) {
       this.takeNote(message);
+    } else if (op === 'NEW_NOTE' && this.edits) {
+      /* The server has turned to that note. The new interface changes its address, but keeps showing the old one. */
+      this.fromPage({op: 'GET_NOTE', data: {id: data.note.id}, ...this.login});
+      this.page.show(message);
     } else if (!this.noteId() || !PARTS_OF_NOTE.has(op)) {
       this.page.show(message);
     } else if (this.phase !== 'open') {
