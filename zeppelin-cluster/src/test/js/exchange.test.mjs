@@ -29,6 +29,15 @@ scenario('an idle page sends nothing', (world, tab) => {
   assert.equal(tab.exchange.number, number);
 });
 
+scenario('the status of a run does not take back later settings, such as the hidden editor of Markdown', (world, tab) => {
+  const shown = [];
+  tab.show = ({data}) => shown.push([data.paragraph.title, data.paragraph.config?.editorHide]);
+  tab.run('n1');
+  tab.send('COMMIT_PARAGRAPH', {id: 'n1', paragraph: 'x', title: 'mine', config: {editorHide: true}});
+  tab.exchange.fromServer({op: 'PARAGRAPH', data: {paragraph: {id: 'n1', text: 'x', status: 'FINISHED', config: {}}}});
+  assert.deepEqual(shown, [['mine', true]]);
+});
+
 scenario('a logout hands the text back and replays nothing', (world, tab) => {
   world.owner.majority = false;
   tab.type('n1', 'mine');

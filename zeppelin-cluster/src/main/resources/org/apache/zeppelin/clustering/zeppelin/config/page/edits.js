@@ -285,12 +285,18 @@ export class Edits {
   }
 
   /**
-   * The page replaces the text of an editor by that of each message about its paragraph.
+   * The page replaces text, title and settings of a paragraph by those of each message about it.
    * @param {Paragraph} paragraph
    */
-  withOwnText(paragraph) {
+  withOwnChanges(paragraph) {
     const text = this.usedEditor(paragraph.id)?.read() ?? this.wanted(paragraph.id);
-    return text === (paragraph.text ?? '') ? paragraph : {...paragraph, text};
+    const commit = this.requests.filter(({message: {op, data}, state}) =>
+      op === 'COMMIT_PARAGRAPH' && data.id === paragraph.id && state !== 'done').at(-1)?.message.data;
+    return {
+      ...paragraph,
+      ...commit && {title: commit.title, config: {...paragraph.config, ...commit.config}},
+      ...text !== (paragraph.text ?? '') && {text},
+    };
   }
 
   /** @param {Message} message */
@@ -304,7 +310,7 @@ export class Edits {
     if (MOVE_FOCUS.has(op) && !expected) {
       this.page.keepFocus();
     }
-    this.page.show(op === 'PARAGRAPH' ? {...message, data: {paragraph: this.withOwnText(data.paragraph)}} : message);
+    this.page.show(op === 'PARAGRAPH' ? {...message, data: {paragraph: this.withOwnChanges(data.paragraph)}} : message);
   }
 
   /** Takes back what the page has shown in advance, such as the status of a run. */
@@ -442,7 +448,7 @@ export class Edits {
     });
     this.note = note;
     if (whole) {
-      const paragraphs = note.paragraphs.map((each) => this.withOwnText(each));
+      const paragraphs = note.paragraphs.map((each) => this.withOwnChanges(each));
       this.hidden = false;
       this.page.show({op: 'NOTE', data: {note: {...note, paragraphs}}});
     } else {
