@@ -284,13 +284,16 @@ public final class MirrorBranch {
     pushes++;
     RemoteRefUpdate update =
         new RemoteRefUpdate(repository, head.name(), branch, false, TRACKING, tip);
+    String messages;
     try (Transport transport = open()) {
-      transport.push(NullProgressMonitor.INSTANCE, List.of(update));
+      messages = transport.push(NullProgressMonitor.INSTANCE, List.of(update)).getMessages();
     }
     if (update.getStatus() != RemoteRefUpdate.Status.OK) {
-      throw new IOException(
+      String reason = Objects.toString(update.getMessage(), update.getStatus().name());
+      String refusal =
           "The remote has refused the push: "
-              + Objects.toString(update.getMessage(), update.getStatus().name()));
+              + (messages.isBlank() ? reason : messages.strip() + " (" + reason + ")");
+      throw new IOException(refusal);
     }
     tip = head;
     pushed.addAll(unpushed);

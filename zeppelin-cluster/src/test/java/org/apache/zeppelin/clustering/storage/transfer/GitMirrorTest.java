@@ -9,8 +9,12 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.zip.GZIPInputStream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -36,6 +41,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
+import org.eclipse.jgit.transport.PacketLineOut;
+import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -57,6 +64,7 @@ public class GitMirrorTest {
   private Path remote;
   private MirrorBranch branch;
   private GitMirror mirror;
+  private HttpServer host;
 
   @Before
   public void start() throws Exception {
@@ -78,6 +86,64 @@ public class GitMirrorTest {
     commit(Commands.open("a", "a:1"));
     commit(Commands.open("b", "b:1"));
     mirror = mirror(remote.toString(), Optional.empty());
+  }
+
+  @After
+  public void stop() {
+    if (host != null) {
+      host.stop(0);
+    }
+  }
+
+  /** Serves the remote with the program git, because JGit runs no hooks. Returns the URL. */
+  private String serve() throws IOException {
+    host = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    host.createContext("/", this::answer);
+    host.start();
+    String url = "http://127.0.0.1:" + host.getAddress().getPort() + "/notes";
+    mirror = mirror(url, Optional.empty());
+    return url;
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    String service = exchange.getRequestURI().toString().replaceAll(".*git-", "");
+    boolean refs = exchange.getRequestMethod().equals("GET");
+    String type = "application/x-git-" + service + (refs ? "-advertisement" : "-result");
+    InputStream body = exchange.getRequestBody();
+    boolean zipped = exchange.getRequestHeaders().containsKey("Content-Encoding");
+    File request = folder.newFile();
+    Files.write(request.toPath(), (zipped ? new GZIPInputStream(body) : body).readAllBytes());
+    exchange.getResponseHeaders().add("Content-Type", type);
+    exchange.getResponseHeaders().add("Connection", "close");
+    exchange.sendResponseHeaders(200, 0);
+    try (OutputStream out = exchange.getResponseBody()) {
+      if (refs) {
+        PacketLineOut lines = new PacketLineOut(out);
+        lines.writeString("# service=git-" + service + "\n");
+        lines.end();
+      }
+      String mode = refs ? "--advertise-refs" : "--stateless-rpc";
+      ProcessBuilder git = new ProcessBuilder("git", service, mode, remote.toString());
+      git.redirectInput(request).start().getInputStream().transferTo(out);
+    }
+  }
+
+  /** The remote refuses a push whose messages or changes match the pattern. */
+  private void refuse(String pattern) throws IOException {
+    Path hook = Files.createDirectories(remote.resolve("hooks")).resolve("pre-receive");
+    Files.write(
+        hook,
+        List.of(
+            "#!/bin/sh",
+            "read old new ref; echo >> pushes",
+            "git log -p $new --not --all | grep -q " + pattern + " || exit 0",
+            "echo Against rule 7.; echo Ask Eve.; exit 1"));
+    assertTrue(hook.toFile().setExecutable(true));
+  }
+
+  private void assertFails(String part) {
+    mirror.run("a");
+    assertTrue(mirror.state().failure(), mirror.state().failure().contains(part));
   }
 
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
@@ -309,6 +375,13 @@ public class GitMirrorTest {
     assertEquals("Note A cannot be read: no copy", mirror.state().failure());
     assertEquals("one", git("show", "HEAD:a_A.zpln"));
     assertEquals("new", git("show", "HEAD:b_B.zpln"));
+  }
+
+  @Test
+  public void aRefusalHasTheExplanationOfTheRemote() throws Exception {
+    serve();
+    refuse(".");
+    assertFails("Against rule 7. Ask Eve. (pre-receive hook declined)");
   }
 
   @Test
