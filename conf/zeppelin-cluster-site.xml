@@ -440,6 +440,12 @@
     <description>User name for the remote of the mirror.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.mirror.email</name>
+    <value>zeppelin@cluster.invalid</value>
+    <description>Email address of the mirror's committer, and of authors whose user name is not an
+      address. If the Git host checks addresses, use that of the account that pushes.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.mirror.password.file</name>
     <value></value>
     <description>File with the password or token for the remote of the mirror, relative to

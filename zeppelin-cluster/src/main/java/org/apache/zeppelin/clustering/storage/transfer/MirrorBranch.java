@@ -224,7 +224,7 @@ public final class MirrorBranch {
               return present != null && present.getObjectId().equals(file.getValue());
             });
     if (!changes.isEmpty()) {
-      commit(changes, message + "\n", new PersonIdent(NOBODY, ""));
+      commit(changes, message + "\n", new PersonIdent(NOBODY, settings.email));
     }
   }
 
@@ -239,7 +239,7 @@ public final class MirrorBranch {
         Words.printableLines(name.getMessage()).strip() + "\n\n" + trailer + "\n",
         new PersonIdent(
             user.isEmpty() ? NOBODY : user,
-            user.contains("@") ? user : "",
+            user.contains("@") ? user : settings.email,
             Math.max(0, name.getTimeMillis()),
             0));
     unpushed.add(trailer);
@@ -256,7 +256,7 @@ public final class MirrorBranch {
       commit.setTreeId(index.writeTree(objects));
       commit.setParentIds(head == null ? List.<ObjectId>of() : List.of(head));
       commit.setAuthor(author);
-      commit.setCommitter(new PersonIdent(NOBODY, ""));
+      commit.setCommitter(new PersonIdent(NOBODY, settings.email));
       commit.setMessage(message);
       head = objects.insert(commit);
       objects.flush();

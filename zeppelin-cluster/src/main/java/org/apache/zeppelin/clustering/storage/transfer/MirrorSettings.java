@@ -10,6 +10,7 @@ public final class MirrorSettings {
   final String url;
   final String branch;
   final String user;
+  final String email;
   final Optional<Path> passwordFile;
   final Optional<Path> sshConfig;
   public final long intervalMillis;
@@ -17,12 +18,14 @@ public final class MirrorSettings {
 
   /**
    * @param url without a password
+   * @param email of the committer, and of authors who have none
    * @param timeoutMillis longest silence of the remote
    */
   public MirrorSettings(
       String url,
       String branch,
       String user,
+      String email,
       Optional<Path> passwordFile,
       Optional<Path> sshConfig,
       long intervalMillis,
@@ -30,6 +33,7 @@ public final class MirrorSettings {
     this.url = url;
     this.branch = branch;
     this.user = user;
+    this.email = email;
     this.passwordFile = passwordFile;
     this.sshConfig = sshConfig;
     this.intervalMillis = intervalMillis;

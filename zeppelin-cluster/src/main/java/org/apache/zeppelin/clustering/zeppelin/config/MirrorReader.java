@@ -32,6 +32,7 @@ final class MirrorReader {
             url,
             branch,
             reader.text("zeppelin.cluster.mirror.user", "git"),
+            reader.text("zeppelin.cluster.mirror.email", "zeppelin@cluster.invalid"),
             reader.optional(PASSWORD).map(home::resolve),
             reader.optional("zeppelin.cluster.mirror.ssh.config.file").map(home::resolve),
             reader.number("zeppelin.cluster.mirror.interval.ms", 60_000, 100),

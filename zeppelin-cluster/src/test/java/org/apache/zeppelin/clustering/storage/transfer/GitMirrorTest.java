@@ -148,7 +148,8 @@ public class GitMirrorTest {
 
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
     MirrorSettings settings =
-        new MirrorSettings(url, "notes", "ann", password, Optional.empty(), 1_000, 5_000);
+        new MirrorSettings(
+            url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, 5_000);
     branch = new MirrorBranch(settings, folder.newFolder().toPath(), 0);
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
   }
@@ -382,6 +383,16 @@ public class GitMirrorTest {
     serve();
     refuse(".");
     assertFails("Against rule 7. Ask Eve. (pre-receive hook declined)");
+  }
+
+  @Test
+  public void committersAndAuthorsHaveAnAddress() throws Exception {
+    save("A", "/a", "one");
+    checkpoint("A", "first", "ann@example.org");
+    checkpoint("A", "second", "bob");
+    push();
+    assertEquals("bot@example.org\n".repeat(3).strip(), git("log", "--format=%ce"));
+    assertEquals("bot@example.org\n".repeat(2) + "ann@example.org", git("log", "--format=%ae"));
   }
 
   @Test
