@@ -92,7 +92,7 @@ public final class MirrorBranch {
     this.directory = directory;
     this.freeMinBytes = freeMinBytes;
     this.branch = Constants.R_HEADS + settings.branch;
-    this.ssh = new OpenSsh(settings.sshConfig, directory.resolve("ssh-errors"));
+    this.ssh = new OpenSsh("ssh", settings.sshConfig, directory.resolve("ssh-errors"));
   }
 
   /** Begins a round. Returns true if the branch has changed since the last one. */

@@ -23,13 +23,15 @@ final class OpenSsh extends SshSessionFactory {
 
   private static final int ERROR_BYTES = 4_096;
 
+  private final String program;
   private final Optional<Path> config;
   private final Path errors;
 
   /**
    * @param errors a file for the messages of ssh. JGit loses them if ssh ends early
    */
-  OpenSsh(Optional<Path> config, Path errors) {
+  OpenSsh(String program, Optional<Path> config, Path errors) {
+    this.program = program;
     this.config = config;
     this.errors = errors;
   }
@@ -40,9 +42,8 @@ final class OpenSsh extends SshSessionFactory {
       @Override
       public Process exec(String command, int seconds) throws IOException {
         try {
-          return new ProcessBuilder(arguments(remote, command, seconds))
-              .redirectError(errors.toFile())
-              .start();
+          ProcessBuilder ssh = new ProcessBuilder(arguments(remote, command, seconds));
+          return new InterruptibleProcess(ssh.redirectError(errors.toFile()).start());
         } catch (IOException e) {
           Files.writeString(errors, "The OpenSSH client cannot be started: " + e.getMessage());
           throw e;
@@ -57,8 +58,7 @@ final class OpenSsh extends SshSessionFactory {
   }
 
   private List<String> arguments(URIish remote, String command, int seconds) {
-    List<String> all = new ArrayList<>(List.of("ssh", "-oBatchMode=yes", "-oLogLevel=ERROR"));
-    // JGit's own timeout cannot interrupt a read from a process.
+    List<String> all = new ArrayList<>(List.of(program, "-oBatchMode=yes", "-oLogLevel=ERROR"));
     all.add("-oConnectTimeout=" + seconds);
     all.addAll(List.of("-oServerAliveInterval=" + seconds, "-oServerAliveCountMax=1"));
     config.ifPresent(file -> all.addAll(List.of("-F", file.toString())));
