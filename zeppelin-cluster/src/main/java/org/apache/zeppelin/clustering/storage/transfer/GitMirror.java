@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +62,9 @@ public final class GitMirror {
 
   private static final int AUTHORS_REMOVED_TOGETHER = 1_000;
   private static final int FAILURE_CHARS = 500;
+
+  /** Ends a round's search for refused files, because a remote can refuse all of them. */
+  private static final int MAX_REFUSALS = 20;
 
   private final Metadata metadata;
   private final NoteSource source;
@@ -249,6 +254,14 @@ public final class GitMirror {
     private final List<Revision> revisions = new ArrayList<>();
     private final Map<String, SegmentPointer> readLists = new HashMap<>();
 
+    /** The files of the changed notes, by note id. */
+    private final Map<String, String> files = new TreeMap<>();
+
+    /** The present texts, by file. */
+    private final Map<String, ObjectId> newest = new HashMap<>();
+
+    private int refusals;
+
     /** Returns why the remote lacks something; empty if it does not. */
     private String run() {
       String failure;
@@ -272,11 +285,9 @@ public final class GitMirror {
       pushed = null;
       MetadataView view = source.latest();
       Set<String> moved = view.changedSince(before, Keys.PATH_PREFIX);
-      Map<String, ObjectId> newest = new HashMap<>();
       if (before == null || !moved.isEmpty()) {
         newest.put(NoteFiles.PATHS, followPaths(view));
       }
-      Map<String, String> files = new TreeMap<>();
       for (String noteId : Sets.union(moved, view.changedSince(before, Keys.CONTENT_PREFIX))) {
         view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
             .ifPresent(path -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
@@ -292,16 +303,13 @@ public final class GitMirror {
         }
       }
       revisions.sort(Comparator.comparingLong(revision -> revision.position));
-      for (Revision each : revisions) {
-        Optional<Entry> author = metadata.local().get(AUTHORS + each.name.getId());
-        branch.commit(
-            Map.of(files.get(each.noteId), each.text),
-            each.noteId,
-            each.name,
-            author.map(entry -> entry.getValue().getLock().getOwner()));
+      try {
+        commitRevisions(revisions);
+        branch.commit(newest, "Update notes");
+        branch.push();
+      } catch (MirrorBranch.RefusedException e) {
+        failure = pushInParts(view).orElse(failure);
       }
-      branch.commit(newest, "Update notes");
-      branch.push();
 
       lists.putAll(readLists);
       if (failure.isEmpty()) {
@@ -311,6 +319,71 @@ public final class GitMirror {
             .forEach(revisionId -> pushedAuthors.add(EntryCommands.remove(AUTHORS + revisionId)));
       }
       return failure;
+    }
+
+    private void commitRevisions(List<Revision> part) throws IOException {
+      for (Revision each : part) {
+        Optional<Entry> author = metadata.local().get(AUTHORS + each.name.getId());
+        branch.commit(
+            Map.of(files.get(each.noteId), each.text),
+            each.noteId,
+            each.name,
+            author.map(entry -> entry.getValue().getLock().getOwner()));
+      }
+    }
+
+    /** Finds the refused changes by bisection, and pushes the others. Returns a failure. */
+    private Optional<String> pushInParts(MetadataView view) throws IOException {
+      followPaths(view);
+      branch.push();
+      pushRevisions(revisions);
+      Map<String, ObjectId> present = branch.files();
+      List<String> changed = new ArrayList<>(newest.keySet());
+      changed.removeIf(file -> newest.get(file).equals(present.get(file)));
+      // Otherwise, the same refused files could end the search in each round.
+      Collections.shuffle(changed);
+      return pushFiles(changed);
+    }
+
+    private void pushRevisions(List<Revision> part) throws IOException {
+      try {
+        commitRevisions(part);
+        branch.push();
+      } catch (MirrorBranch.RefusedException e) {
+        if (part.size() > 1) {
+          pushRevisions(part.subList(0, part.size() / 2));
+          pushRevisions(part.subList(part.size() / 2, part.size()));
+          return;
+        }
+        Revision refused = part.get(0);
+        branch.skip(refused.noteId, refused.name.getId());
+        // If the remote refuses this too, the revision is not the cause, and the round fails.
+        branch.push();
+        LOG.warn(
+            "Refused revision not pushed note={} revision={} reason={}",
+            refused.noteId,
+            refused.name.getId(),
+            Words.printable(branch.explain(e.getMessage())));
+      }
+    }
+
+    private Optional<String> pushFiles(List<String> part) throws IOException {
+      try {
+        branch.commit(Maps.toMap(part, newest::get), "Update notes");
+        branch.push();
+        return Optional.empty();
+      } catch (MirrorBranch.RefusedException e) {
+        refusals++;
+        if (part.size() == 1) {
+          return Optional.of("The file " + part.get(0) + " is not updated. " + e.getMessage());
+        }
+        if (refusals >= MAX_REFUSALS) {
+          return Optional.of(e.getMessage());
+        }
+        Optional<String> first = pushFiles(part.subList(0, part.size() / 2));
+        Optional<String> second = pushFiles(part.subList(part.size() / 2, part.size()));
+        return first.or(() -> second);
+      }
     }
 
     /** Moves and removes files. Returns the file with the paths of those with substitute names. */

@@ -83,6 +83,15 @@ public final class MirrorBranch {
   /** False if the index has changes of a commit that has failed. */
   private boolean intact;
 
+  /** The remote has declined the commits. It can still accept others. */
+  static final class RefusedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private RefusedException(String message) {
+      super(message);
+    }
+  }
+
   /**
    * @param directory for a clone, which the first round replaces
    * @param freeMinBytes free disk space that is reserved for other data
@@ -119,9 +128,15 @@ public final class MirrorBranch {
     if (changed) {
       readHistory(remote);
     }
-    if (!changed && tip != null && tip.equals(head) && intact) {
-      return false;
+    if (changed || tip == null || !tip.equals(head) || !intact) {
+      rewind();
     }
+    return changed;
+  }
+
+  /** Drops the commits that are not pushed. */
+  private void rewind() throws IOException {
+    intact = false;
     head = tip;
     unpushed.clear();
     try (RevWalk walk = new RevWalk(repository)) {
@@ -131,7 +146,6 @@ public final class MirrorBranch {
               : DirCache.read(walk.getObjectReader(), walk.parseTree(tip));
     }
     intact = true;
-    return changed;
   }
 
   private static ObjectId id(Ref ref) {
@@ -264,6 +278,14 @@ public final class MirrorBranch {
     intact = true;
   }
 
+  /** Commits only the id of a revision, so that no server pushes the revision again. */
+  void skip(String noteId, String revisionId) throws IOException {
+    String trailer = trailer(noteId, revisionId);
+    String message = "Skip a revision that the remote has refused\n\n" + trailer + "\n";
+    commit(Map.of(), message, new PersonIdent(NOBODY, settings.email));
+    unpushed.add(trailer);
+  }
+
   private static DirCacheEditor.PathEdit edit(String file, ObjectId content) {
     return content.equals(ObjectId.zeroId())
         ? new DirCacheEditor.DeletePath(file)
@@ -276,7 +298,11 @@ public final class MirrorBranch {
         };
   }
 
-  /** Ends a round. Fails if the branch has changed meanwhile; the next round begins there. */
+  /**
+   * Fails if the branch has changed meanwhile; the next round begins there.
+   *
+   * @throws RefusedException the commits are dropped, and the round can continue with others
+   */
   void push() throws IOException {
     if (Objects.equals(head, tip)) {
       return;
@@ -293,10 +319,15 @@ public final class MirrorBranch {
       String refusal =
           "The remote has refused the push: "
               + (messages.isBlank() ? reason : messages.strip() + " (" + reason + ")");
+      if (update.getStatus() == RemoteRefUpdate.Status.REJECTED_OTHER_REASON) {
+        rewind();
+        throw new RefusedException(refusal);
+      }
       throw new IOException(refusal);
     }
     tip = head;
     pushed.addAll(unpushed);
+    unpushed.clear();
   }
 
   private Transport open() throws IOException {
@@ -324,7 +355,7 @@ public final class MirrorBranch {
   }
 
   /**
-   * Ends a round: adds the messages of ssh to its failure, and removes the password, which the
+   * Adds the messages of ssh to a failure, and removes the password, which the
    * answer of a remote can repeat.
    *
    * @param failure empty if there was none

@@ -396,6 +396,56 @@ public class GitMirrorTest {
   }
 
   @Test
+  public void aRefusedRevisionIsSkippedOnceForAllServers() throws Exception {
+    String url = serve();
+    refuse("secret");
+    for (String text : List.of("one", "secret", "three")) {
+      save("A", "/a", text);
+      checkpoint("A", text, "ann");
+    }
+    push();
+    mirror = mirror(url, Optional.empty());
+    push();
+    assertEquals(
+        "ann: one; Zeppelin: Skip a revision that the remote has refused; ann: three;"
+            + " Zeppelin: Update notes",
+        history());
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void aRefusedTextKeepsItsFileAndDelaysNoOther() throws Exception {
+    serve();
+    refuse("secret");
+    save("A", "/a", "one");
+    push();
+    save("A", "/moved", "secret");
+    save("B", "/b", "new");
+    assertFails("The file moved_A.zpln is not updated. The remote has refused");
+    assertEquals("one", git("show", "HEAD:moved_A.zpln"));
+    assertEquals("new", git("show", "HEAD:b_B.zpln"));
+    save("A", "/moved", "two");
+    push();
+    assertEquals("two", git("show", "HEAD:moved_A.zpln"));
+  }
+
+  @Test
+  public void aRemoteThatRefusesEverythingGetsFewPushesAndLosesNoRevision() throws Exception {
+    serve();
+    refuse(".");
+    for (int note = 0; note < 50; note++) {
+      save("N" + note, "/n" + note, "text");
+    }
+    assertFails("rule 7");
+    assertTrue(Files.size(remote.resolve("pushes")) < 30);
+    checkpoint("N0", "first", "ann");
+    assertFails("rule 7");
+    refuse("secret");
+    push();
+    assertEquals("ann: first; Zeppelin: Update notes", history());
+  }
+
+  @Test
   public void thePasswordIsSentButNotReported() throws Exception {
     String login = "Basic " + Base64.getEncoder().encodeToString("ann:s3cret".getBytes(UTF_8));
     HttpServer http =
