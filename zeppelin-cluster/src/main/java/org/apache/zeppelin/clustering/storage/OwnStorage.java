@@ -419,7 +419,7 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void startMirror(MirrorSettings remote, Supplier<Optional<String>> session) {
     Path clone = settings.directory().resolveSibling(".mirror-clone");
-    MirrorBranch branch = new MirrorBranch(remote, clone, settings.freeMinBytes());
+    MirrorBranch branch = new MirrorBranch(remote, clone, this::freeBytes);
     GitMirror started = new GitMirror(metadata, source, branch, System::currentTimeMillis);
     mirror = Optional.of(started);
     DaemonThreads.repeat(

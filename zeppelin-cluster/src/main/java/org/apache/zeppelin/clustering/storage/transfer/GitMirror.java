@@ -185,6 +185,11 @@ public final class GitMirror {
    * @param session of this server
    */
   public void run(String session) {
+    try {
+      branch.freeSpace();
+    } catch (IOException e) {
+      LOG.warn("Clone of the Git mirror not deleted reason={}", e.toString());
+    }
     MetadataView view = metadata.local();
     // The notes that are not imported yet would be removed from the branch.
     if (view.get(Keys.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()) {

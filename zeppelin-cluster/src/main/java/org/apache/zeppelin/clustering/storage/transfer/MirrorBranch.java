@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,24 +16,32 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.words.Words;
 import org.eclipse.jgit.api.Git;
-import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheEditor;
 import org.eclipse.jgit.dircache.DirCacheEntry;
+import org.eclipse.jgit.errors.MissingObjectException;
+import org.eclipse.jgit.internal.storage.pack.PackWriter;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.EmptyProgressMonitor;
 import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.ProgressMonitor;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.ObjectWalk;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevObject;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.FetchConnection;
@@ -46,6 +57,8 @@ import org.eclipse.jgit.util.FileUtils;
  * Adds commits to the branch of the Git mirror. Unlike {@link GitExport}, it never replaces a
  * history: each round begins at the remote's newest commit, and no push is forced.
  *
+ * <p>The clone keeps all commits, but only the files of the newest one. A push needs no more.
+ *
  * <p>A round is {@link #fetch}, commits, and {@link #push}. For one thread.
  */
 public final class MirrorBranch {
@@ -54,13 +67,20 @@ public final class MirrorBranch {
   private static final String TRAILER = "Zeppelin-Revision: ";
   private static final String NOBODY = "Zeppelin";
   private static final int PUSHES_UNTIL_PACKING = 200;
+  private static final long GROWTH_BYTES = 4 << 20;
+
+  /** The usual size of a commit in a pack, rounded up. */
+  private static final long COMMIT_BYTES = 300;
+
+  /** The mirror stops this far above the reserve at which saves stop. */
+  private static final long ROOM_FOR_SAVES_BYTES = 256 << 20;
 
   /** JGit keeps several smaller files in memory at once, to compute their differences. */
   private static final int BIG_FILE_BYTES = 4 << 20;
 
   private final MirrorSettings settings;
   private final Path directory;
-  private final long freeMinBytes;
+  private final LongSupplier freeBytes;
   private final String branch;
   private final OpenSsh ssh;
 
@@ -71,6 +91,9 @@ public final class MirrorBranch {
   private Repository repository;
   private String password = "";
   private int pushes;
+
+  /** The size of the clone after the last {@link #pack}. */
+  private long packedBytes;
 
   /** The remote's newest commit; null if it lacks the branch. */
   private ObjectId tip;
@@ -94,23 +117,36 @@ public final class MirrorBranch {
 
   /**
    * @param directory for a clone, which the first round replaces
-   * @param freeMinBytes free disk space that is reserved for other data
+   * @param freeBytes the disk space that is left for saves
    */
-  public MirrorBranch(MirrorSettings settings, Path directory, long freeMinBytes) {
+  public MirrorBranch(MirrorSettings settings, Path directory, LongSupplier freeBytes) {
     this.settings = settings;
     this.directory = directory;
-    this.freeMinBytes = freeMinBytes;
+    this.freeBytes = freeBytes;
     this.branch = Constants.R_HEADS + settings.branch;
     this.ssh = new OpenSsh("ssh", settings.sshConfig, directory.resolve("ssh-errors"));
   }
 
-  /** Begins a round. Returns true if the branch has changed since the last one. */
+  /** Begins a round. Returns true if the branch has changed since the last one, or is absent. */
   boolean fetch() throws IOException {
+    requireSpace(0);
+    boolean changed;
+    try {
+      changed = follow();
+    } catch (MissingObjectException e) {
+      // After a reset or a revert, the branch has old folders, which the clone has dropped.
+      discard();
+      changed = follow();
+    }
+    if (pushes >= PUSHES_UNTIL_PACKING || size() > 2 * packedBytes + GROWTH_BYTES) {
+      pack();
+    }
+    return changed;
+  }
+
+  private boolean follow() throws IOException {
     if (repository == null) {
       create();
-    }
-    if (pushes >= PUSHES_UNTIL_PACKING) {
-      pack();
     }
     ObjectId remote;
     try (Transport transport = open();
@@ -118,20 +154,82 @@ public final class MirrorBranch {
       remote = id(connection.getRef(branch));
     }
     if (remote != null && !remote.equals(tip)) {
-      ExportDirectory.requireSpace(directory, 0, freeMinBytes);
-      try (Transport transport = open()) {
-        List<RefSpec> wanted = List.of(new RefSpec("+" + branch + ":" + TRACKING));
-        remote = id(transport.fetch(NullProgressMonitor.INSTANCE, wanted).getAdvertisedRef(branch));
-      }
+      remote = download();
     }
-    boolean changed = !Objects.equals(remote, tip);
+    boolean changed = remote == null || !Objects.equals(remote, tip);
     if (changed) {
       readHistory(remote);
     }
-    if (changed || tip == null || !tip.equals(head) || !intact) {
+    if (changed || !tip.equals(head) || !intact) {
       rewind();
     }
     return changed;
+  }
+
+  /** Returns the remote's newest commit. */
+  private ObjectId download() throws IOException {
+    AtomicBoolean full = new AtomicBoolean();
+    ProgressMonitor untilFull =
+        new EmptyProgressMonitor() {
+          @Override
+          public boolean isCancelled() {
+            full.compareAndSet(false, !hasSpace(0));
+            return full.get();
+          }
+        };
+    try (Transport transport = open()) {
+      // A thin pack has differences to old files.
+      transport.setFetchThin(false);
+      List<RefSpec> wanted = List.of(new RefSpec("+" + branch + ":" + TRACKING));
+      Ref newest = transport.fetch(untilFull, wanted).getAdvertisedRef(branch);
+      if (!full.get()) {
+        return id(newest);
+      }
+    } catch (IOException e) {
+      if (!full.get()) {
+        throw e;
+      }
+    }
+    discard();
+    throw noSpace();
+  }
+
+  private boolean hasSpace(long bytes) {
+    return freeBytes.getAsLong() - bytes >= ROOM_FOR_SAVES_BYTES;
+  }
+
+  private void requireSpace(long bytes) throws IOException {
+    if (!hasSpace(bytes)) {
+      throw noSpace();
+    }
+  }
+
+  private IOException noSpace() {
+    return new IOException("The disk with " + directory + " has too little space for the mirror");
+  }
+
+  /** Between rounds: deletes the clone if it is from an earlier start, or saves need the space. */
+  void freeSpace() throws IOException {
+    if (repository == null || !hasSpace(0)) {
+      discard();
+    }
+  }
+
+  private void discard() throws IOException {
+    if (repository != null) {
+      repository.close();
+    }
+    repository = null;
+    tip = null;
+    packedBytes = 0;
+    FileUtils.delete(directory.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
+  }
+
+  /** Of the clone, in bytes. */
+  long size() throws IOException {
+    try (Stream<Path> files = Files.find(directory, 3, (file, kind) -> kind.isRegularFile())) {
+      return files.mapToLong(file -> file.toFile().length()).sum();
+    }
   }
 
   /** Drops the commits that are not pushed. */
@@ -154,9 +252,8 @@ public final class MirrorBranch {
 
   /** A crash can leave damaged objects and locks in the former clone. */
   private void create() throws IOException {
-    FileUtils.delete(directory.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
-    Repository created =
-        new FileRepositoryBuilder().setGitDir(directory.toFile()).setBare().build();
+    discard();
+    Repository created = openClone();
     created.create(true);
     created.getConfig().setInt("core", null, "bigFileThreshold", BIG_FILE_BYTES);
     created.getConfig().setInt("pack", null, "threads", 1);
@@ -165,13 +262,60 @@ public final class MirrorBranch {
     repository = created;
   }
 
+  private Repository openClone() throws IOException {
+    return new FileRepositoryBuilder().setGitDir(directory.toFile()).setBare().build();
+  }
+
+  /** Replaces all objects by one pack without old files and unpushed commits. */
   void pack() throws IOException {
     pushes = 0;
-    try {
-      Git.wrap(repository).gc().call();
-    } catch (GitAPIException e) {
-      throw new IOException(directory + " cannot be packed: " + e.getMessage(), e);
+    if (tip == null) {
+      create();
+      return;
     }
+    try {
+      Path next = directory.resolve("next-objects");
+      writePack(Files.createDirectories(next.resolve("pack")));
+      repository.close();
+      FileUtils.delete(directory.resolve("objects").toFile(), FileUtils.RECURSIVE);
+      Files.move(next, directory.resolve("objects"));
+      repository = openClone();
+      packedBytes = size();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      discard();
+      throw e;
+    }
+  }
+
+  private void writePack(Path target) throws IOException {
+    try (ObjectWalk files = new ObjectWalk(repository);
+        RevWalk commits = new RevWalk(repository);
+        PackWriter writer = new PackWriter(repository)) {
+      List<RevObject> kept = new ArrayList<>();
+      commits.setRetainBody(false);
+      commits.markStart(commits.parseCommit(tip));
+      commits.forEach(kept::add);
+      files.markStart(files.parseTree(tip));
+      long bytes = kept.size() * COMMIT_BYTES;
+      for (RevObject each = files.nextObject(); each != null; each = files.nextObject()) {
+        if (isStored(each)) {
+          kept.add(each);
+          bytes += files.getObjectReader().getObjectSize(each, each.getType());
+        }
+      }
+      requireSpace(Math.min(bytes, size()));
+      writer.preparePack(kept.iterator());
+      String name = "pack-" + tip.name();
+      try (OutputStream pack = output(target.resolve(name + ".pack"));
+          OutputStream packIndex = output(target.resolve(name + ".idx"))) {
+        writer.writePack(NullProgressMonitor.INSTANCE, NullProgressMonitor.INSTANCE, pack);
+        writer.writeIndex(packIndex);
+      }
+    }
+  }
+
+  private static OutputStream output(Path file) throws IOException {
+    return new BufferedOutputStream(Files.newOutputStream(file));
   }
 
   private void readHistory(ObjectId newest) throws IOException {
@@ -215,7 +359,7 @@ public final class MirrorBranch {
   }
 
   ObjectId store(byte[] content) throws IOException {
-    ExportDirectory.requireSpace(directory, content.length, freeMinBytes);
+    requireSpace(content.length);
     try (ObjectInserter objects = repository.newObjectInserter()) {
       ObjectId id = objects.insert(Constants.OBJ_BLOB, content);
       objects.flush();
@@ -261,6 +405,7 @@ public final class MirrorBranch {
 
   private void commit(Map<String, ObjectId> changes, String message, PersonIdent author)
       throws IOException {
+    requireSpace(0);
     intact = false;
     DirCacheEditor editor = index.editor();
     changes.forEach((file, content) -> editor.add(edit(file, content)));

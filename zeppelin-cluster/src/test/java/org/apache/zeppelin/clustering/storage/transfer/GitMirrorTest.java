@@ -22,12 +22,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import java.util.zip.GZIPInputStream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -61,6 +64,8 @@ public class GitMirrorTest {
   private final List<String> reads = new ArrayList<>();
   private Callable<?> afterFetch = () -> null;
   private long nowMillis = 1_700_000_000_000L;
+  private LongSupplier freeBytes = () -> Long.MAX_VALUE;
+  private Path clone;
   private Path remote;
   private MirrorBranch branch;
   private GitMirror mirror;
@@ -150,7 +155,8 @@ public class GitMirrorTest {
     MirrorSettings settings =
         new MirrorSettings(
             url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, 5_000);
-    branch = new MirrorBranch(settings, folder.newFolder().toPath(), 0);
+    clone = folder.newFolder().toPath();
+    branch = new MirrorBranch(settings, clone, () -> freeBytes.getAsLong());
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
   }
 
@@ -443,6 +449,80 @@ public class GitMirrorTest {
     refuse("secret");
     push();
     assertEquals("ann: first; Zeppelin: Update notes", history());
+  }
+
+  @Test
+  public void theCloneDropsOldTextsAndTheRemoteKeepsThem() throws Exception {
+    String url = serve();
+    save("B", "/team/b", "kept");
+    checkpoint("B", "first", "ann");
+    byte[] result = new byte[1 << 20];
+    for (int refresh = 0; refresh < 12; refresh++) {
+      new Random(refresh).nextBytes(result);
+      save("A", "/a", Base64.getEncoder().encodeToString(result));
+      push();
+      assertTrue("after refresh " + refresh, branch.size() < 8 << 20);
+    }
+    mirror = mirror(url, Optional.empty());
+    notes.move("B", "/other/b");
+    push();
+    assertTrue(branch.size() < 2 << 20);
+    assertEquals("14", git("rev-list", "--count", "HEAD"));
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void aPackedCloneFollowsOtherServersRevertsAndResets() throws Exception {
+    String url = serve();
+    GitMirror other = mirror;
+    mirror = mirror(url, Optional.empty());
+    for (String text : List.of("one", "two", "one", "three")) {
+      save("A", "/team/a", text);
+      other.run("a");
+      git("repack", "-adb");
+      save("B", "/b", text);
+      push();
+      branch.pack();
+    }
+    git("branch", "old", "HEAD~4");
+    String revert = git("commit-tree", "HEAD~4:", "-p", "HEAD", "-m", "revert");
+    for (String commit : List.of(revert, "HEAD~5")) {
+      git("update-ref", "HEAD", commit);
+      git("repack", "-adb");
+      push();
+      branch.pack();
+      assertEquals("three", git("show", "HEAD:b_B.zpln"));
+    }
+    git("update-ref", "-d", "refs/heads/notes");
+    push();
+    assertEquals("three", git("show", "HEAD:team/a_A.zpln"));
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void theCloneIsDeletedBeforeSavesLackSpace() throws Exception {
+    serve();
+    save("A", "/a", "one");
+    push();
+    save("A", "/a", "two");
+    freeBytes = () -> 100 << 20;
+    assertFails("too little space");
+    assertFalse(Files.exists(clone));
+    // The disk is full as soon as a download has begun.
+    File objects = clone.resolve("objects").toFile();
+    freeBytes = () -> Arrays.toString(objects.list()).contains("incoming") ? 0 : Long.MAX_VALUE;
+    assertFails("too little space");
+    assertFalse(Files.exists(clone));
+    freeBytes = () -> Long.MAX_VALUE;
+    push();
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
+  }
+
+  @Test
+  public void aServerThatDoesNotPushDeletesTheCloneOfAnEarlierStart() throws Exception {
+    push();
+    mirror(remote.toString(), Optional.empty()).run("b");
+    assertFalse(Files.exists(clone));
   }
 
   @Test
