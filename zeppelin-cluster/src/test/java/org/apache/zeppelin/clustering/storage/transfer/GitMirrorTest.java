@@ -9,8 +9,12 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -18,12 +22,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
+import java.util.zip.GZIPInputStream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -36,6 +44,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
+import org.eclipse.jgit.transport.PacketLineOut;
+import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -54,9 +64,12 @@ public class GitMirrorTest {
   private final List<String> reads = new ArrayList<>();
   private Callable<?> afterFetch = () -> null;
   private long nowMillis = 1_700_000_000_000L;
+  private LongSupplier freeBytes = () -> Long.MAX_VALUE;
+  private Path clone;
   private Path remote;
   private MirrorBranch branch;
   private GitMirror mirror;
+  private HttpServer host;
 
   @Before
   public void start() throws Exception {
@@ -80,10 +93,70 @@ public class GitMirrorTest {
     mirror = mirror(remote.toString(), Optional.empty());
   }
 
+  @After
+  public void stop() {
+    if (host != null) {
+      host.stop(0);
+    }
+  }
+
+  /** Serves the remote with the program git, because JGit runs no hooks. Returns the URL. */
+  private String serve() throws IOException {
+    host = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    host.createContext("/", this::answer);
+    host.start();
+    String url = "http://127.0.0.1:" + host.getAddress().getPort() + "/notes";
+    mirror = mirror(url, Optional.empty());
+    return url;
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    String service = exchange.getRequestURI().toString().replaceAll(".*git-", "");
+    boolean refs = exchange.getRequestMethod().equals("GET");
+    String type = "application/x-git-" + service + (refs ? "-advertisement" : "-result");
+    InputStream body = exchange.getRequestBody();
+    boolean zipped = exchange.getRequestHeaders().containsKey("Content-Encoding");
+    File request = folder.newFile();
+    Files.write(request.toPath(), (zipped ? new GZIPInputStream(body) : body).readAllBytes());
+    exchange.getResponseHeaders().add("Content-Type", type);
+    exchange.getResponseHeaders().add("Connection", "close");
+    exchange.sendResponseHeaders(200, 0);
+    try (OutputStream out = exchange.getResponseBody()) {
+      if (refs) {
+        PacketLineOut lines = new PacketLineOut(out);
+        lines.writeString("# service=git-" + service + "\n");
+        lines.end();
+      }
+      String mode = refs ? "--advertise-refs" : "--stateless-rpc";
+      ProcessBuilder git = new ProcessBuilder("git", service, mode, remote.toString());
+      git.redirectInput(request).start().getInputStream().transferTo(out);
+    }
+  }
+
+  /** The remote refuses a push whose messages or changes match the pattern. */
+  private void refuse(String pattern) throws IOException {
+    Path hook = Files.createDirectories(remote.resolve("hooks")).resolve("pre-receive");
+    Files.write(
+        hook,
+        List.of(
+            "#!/bin/sh",
+            "read old new ref; echo >> pushes",
+            "git log -p $new --not --all | grep -q " + pattern + " || exit 0",
+            "echo Against rule 7.; echo Ask Eve.; exit 1"));
+    assertTrue(hook.toFile().setExecutable(true));
+  }
+
+  private void assertFails(String part) {
+    mirror.run("a");
+    assertTrue(mirror.state().failure(), mirror.state().failure().contains(part));
+  }
+
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
     MirrorSettings settings =
-        new MirrorSettings(url, "notes", "ann", password, Optional.empty(), 1_000, 5_000);
-    branch = new MirrorBranch(settings, folder.newFolder().toPath(), 0);
+        new MirrorSettings(
+            url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, 5_000);
+    clone = folder.newFolder().toPath();
+    branch = new MirrorBranch(settings, clone, () -> freeBytes.getAsLong());
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
   }
 
@@ -309,6 +382,147 @@ public class GitMirrorTest {
     assertEquals("Note A cannot be read: no copy", mirror.state().failure());
     assertEquals("one", git("show", "HEAD:a_A.zpln"));
     assertEquals("new", git("show", "HEAD:b_B.zpln"));
+  }
+
+  @Test
+  public void aRefusalHasTheExplanationOfTheRemote() throws Exception {
+    serve();
+    refuse(".");
+    assertFails("Against rule 7. Ask Eve. (pre-receive hook declined)");
+  }
+
+  @Test
+  public void committersAndAuthorsHaveAnAddress() throws Exception {
+    save("A", "/a", "one");
+    checkpoint("A", "first", "ann@example.org");
+    checkpoint("A", "second", "bob");
+    push();
+    assertEquals("bot@example.org\n".repeat(3).strip(), git("log", "--format=%ce"));
+    assertEquals("bot@example.org\n".repeat(2) + "ann@example.org", git("log", "--format=%ae"));
+  }
+
+  @Test
+  public void aRefusedRevisionIsSkippedOnceForAllServers() throws Exception {
+    String url = serve();
+    refuse("secret");
+    for (String text : List.of("one", "secret", "three")) {
+      save("A", "/a", text);
+      checkpoint("A", text, "ann");
+    }
+    push();
+    mirror = mirror(url, Optional.empty());
+    push();
+    assertEquals(
+        "ann: one; Zeppelin: Skip a revision that the remote has refused; ann: three;"
+            + " Zeppelin: Update notes",
+        history());
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void aRefusedTextKeepsItsFileAndDelaysNoOther() throws Exception {
+    serve();
+    refuse("secret");
+    save("A", "/a", "one");
+    push();
+    save("A", "/moved", "secret");
+    save("B", "/b", "new");
+    assertFails("The file moved_A.zpln is not updated. The remote has refused");
+    assertEquals("one", git("show", "HEAD:moved_A.zpln"));
+    assertEquals("new", git("show", "HEAD:b_B.zpln"));
+    save("A", "/moved", "two");
+    push();
+    assertEquals("two", git("show", "HEAD:moved_A.zpln"));
+  }
+
+  @Test
+  public void aRemoteThatRefusesEverythingGetsFewPushesAndLosesNoRevision() throws Exception {
+    serve();
+    refuse(".");
+    for (int note = 0; note < 50; note++) {
+      save("N" + note, "/n" + note, "text");
+    }
+    assertFails("rule 7");
+    assertTrue(Files.size(remote.resolve("pushes")) < 30);
+    checkpoint("N0", "first", "ann");
+    assertFails("rule 7");
+    refuse("secret");
+    push();
+    assertEquals("ann: first; Zeppelin: Update notes", history());
+  }
+
+  @Test
+  public void theCloneDropsOldTextsAndTheRemoteKeepsThem() throws Exception {
+    String url = serve();
+    save("B", "/team/b", "kept");
+    checkpoint("B", "first", "ann");
+    byte[] result = new byte[1 << 20];
+    for (int refresh = 0; refresh < 12; refresh++) {
+      new Random(refresh).nextBytes(result);
+      save("A", "/a", Base64.getEncoder().encodeToString(result));
+      push();
+      assertTrue("after refresh " + refresh, branch.size() < 8 << 20);
+    }
+    mirror = mirror(url, Optional.empty());
+    notes.move("B", "/other/b");
+    push();
+    assertTrue(branch.size() < 2 << 20);
+    assertEquals("14", git("rev-list", "--count", "HEAD"));
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void aPackedCloneFollowsOtherServersRevertsAndResets() throws Exception {
+    String url = serve();
+    GitMirror other = mirror;
+    mirror = mirror(url, Optional.empty());
+    for (String text : List.of("one", "two", "one", "three")) {
+      save("A", "/team/a", text);
+      other.run("a");
+      git("repack", "-adb");
+      save("B", "/b", text);
+      push();
+      branch.pack();
+    }
+    git("branch", "old", "HEAD~4");
+    String revert = git("commit-tree", "HEAD~4:", "-p", "HEAD", "-m", "revert");
+    for (String commit : List.of(revert, "HEAD~5")) {
+      git("update-ref", "HEAD", commit);
+      git("repack", "-adb");
+      push();
+      branch.pack();
+      assertEquals("three", git("show", "HEAD:b_B.zpln"));
+    }
+    git("update-ref", "-d", "refs/heads/notes");
+    push();
+    assertEquals("three", git("show", "HEAD:team/a_A.zpln"));
+    git("fsck", "--strict");
+  }
+
+  @Test
+  public void theCloneIsDeletedBeforeSavesLackSpace() throws Exception {
+    serve();
+    save("A", "/a", "one");
+    push();
+    save("A", "/a", "two");
+    freeBytes = () -> 100 << 20;
+    assertFails("too little space");
+    assertFalse(Files.exists(clone));
+    // The disk is full as soon as a download has begun.
+    File objects = clone.resolve("objects").toFile();
+    freeBytes = () -> Arrays.toString(objects.list()).contains("incoming") ? 0 : Long.MAX_VALUE;
+    assertFails("too little space");
+    assertFalse(Files.exists(clone));
+    freeBytes = () -> Long.MAX_VALUE;
+    push();
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
+  }
+
+  @Test
+  public void aServerThatDoesNotPushDeletesTheCloneOfAnEarlierStart() throws Exception {
+    push();
+    mirror(remote.toString(), Optional.empty()).run("b");
+    assertFalse(Files.exists(clone));
   }
 
   @Test
