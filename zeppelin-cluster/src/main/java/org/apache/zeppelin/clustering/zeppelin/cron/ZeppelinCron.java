@@ -195,11 +195,12 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     measure(noteId, "skipped", 0);
   }
 
-  /** Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. */
+  /**
+   * Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. The id replaces the
+   * name of every note: metrics need no login, and a series stays when its note becomes private.
+   */
   private void measure(String noteId, String result, long nanos) {
-    String path = notes.getNotesInfo().getOrDefault(noteId, "unknown");
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    Metrics.timer("cronjob", "nodeid", noteId, "name", name, "result", result)
+    Metrics.timer("cronjob", "nodeid", noteId, "name", noteId, "result", result)
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 
