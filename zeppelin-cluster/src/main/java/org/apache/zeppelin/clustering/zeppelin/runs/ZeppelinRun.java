@@ -50,6 +50,9 @@ final class ZeppelinRun implements LocalRun {
   /** A local property of any paragraph of a scheduled note. */
   private static final String RESTARTS = "cronRestarts";
 
+  private static final String PERSONAL_ERROR =
+      "The error is not recorded in personalised mode. The user of the run sees it in the note";
+
   private static final long CHECK_MILLIS = 100;
 
   /** While the status of a paragraph is about to change. */
@@ -275,7 +278,7 @@ final class ZeppelinRun implements LocalRun {
       Step step =
           execution.await(
               () -> note.run(paragraphId, null, false, isPersonal() ? user.getUser() : null));
-      return found ? step : new Step(Step.Kind.PASSED, error(executed));
+      return found ? step : new Step(Step.Kind.PASSED, recordedError(executed));
     } finally {
       if (setup.mode == RunSetup.Mode.NOTE) {
         paragraph.settings.setParams(former);
@@ -415,7 +418,18 @@ final class ZeppelinRun implements LocalRun {
           : new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
     }
     String error = error(paragraph);
-    return new Step(Recovery.isLoss(error) ? Step.Kind.LOST : Step.Kind.ERROR, error);
+    return Recovery.isLoss(error)
+        ? new Step(Step.Kind.LOST, error)
+        : new Step(Step.Kind.ERROR, recordedError(paragraph));
+  }
+
+  /** All readers of the note see this text, so it must not quote a personal result. */
+  @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
+  String recordedError(Paragraph paragraph) {
+    Paragraph shared = note.getParagraph(paragraph.getId());
+    // The mode may have been switched off while the user's copy ran.
+    boolean personal = note.isPersonalizedMode() || (shared != null && shared != paragraph);
+    return personal && run.trigger() != Run.Trigger.SCHEDULE ? PERSONAL_ERROR : error(paragraph);
   }
 
   /** The last part of the result, because the output precedes the error. */

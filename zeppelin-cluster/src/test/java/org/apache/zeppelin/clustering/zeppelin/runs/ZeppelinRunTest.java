@@ -3,16 +3,19 @@
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.junit.Test;
 
-/** How a continued run treats the paragraph of its lost owner. */
+/** How a continued run treats the paragraph of its lost owner, and which errors it records. */
 public class ZeppelinRunTest {
 
   /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
@@ -30,5 +33,32 @@ public class ZeppelinRunTest {
 
     assertEquals(Arrival.NEVER, run.arrival("p", marks.next(null)));
     assertEquals(Job.Status.ABORT, paragraph.getStatus());
+  }
+
+  @Test
+  public void aPersonalErrorIsNotRecorded() {
+    Note note = mock(Note.class);
+    Paragraph shared = failed(note);
+    when(note.getParagraph("p")).thenReturn(shared);
+    assertEquals("KeyError: salary", run(note, Run.Trigger.BROWSER).recordedError(shared));
+    assertFalse(run(note, Run.Trigger.BROWSER).recordedError(failed(note)).contains("salary"));
+
+    when(note.isPersonalizedMode()).thenReturn(true);
+    for (Run.Trigger trigger : Run.Trigger.values()) {
+      String error = run(note, trigger).recordedError(shared);
+      assertEquals(error, trigger == Run.Trigger.SCHEDULE, error.contains("salary"));
+    }
+  }
+
+  private static Paragraph failed(Note note) {
+    Paragraph paragraph = new Paragraph("p", note, null);
+    paragraph.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
+    return paragraph;
+  }
+
+  private static ZeppelinRun run(Note note, Run.Trigger trigger) {
+    Run run = Run.builder("r", "n").trigger(trigger).build();
+    return new ZeppelinRun(
+        mock(ZeppelinRuns.class), note, run, null, new RunSetup(RunSetup.Mode.PAGE), false);
   }
 }
