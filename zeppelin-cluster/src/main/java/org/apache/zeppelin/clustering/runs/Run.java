@@ -156,7 +156,7 @@ public final class Run {
     return failedParagraph;
   }
 
-  /** The first line of the error, or why the run did not start; empty if neither. Users' text. */
+  /** One line of the error, or why the run did not start; empty if neither. Users' text. */
   public String error() {
     return error;
   }

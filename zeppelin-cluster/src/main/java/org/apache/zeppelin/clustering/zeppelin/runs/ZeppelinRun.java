@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.ParagraphState;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -417,7 +418,8 @@ final class ZeppelinRun implements LocalRun {
           ? new Step(Step.Kind.LOST, "The run was lost: its server has stopped")
           : new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
     }
-    String error = error(paragraph);
+    List<String> texts = texts(paragraph);
+    String error = texts.get(texts.size() - 1);
     return Recovery.isLoss(error)
         ? new Step(Step.Kind.LOST, error)
         : new Step(Step.Kind.ERROR, recordedError(paragraph));
@@ -429,20 +431,26 @@ final class ZeppelinRun implements LocalRun {
     Paragraph shared = note.getParagraph(paragraph.getId());
     // The mode may have been switched off while the user's copy ran.
     boolean personal = note.isPersonalizedMode() || (shared != null && shared != paragraph);
-    return personal && run.trigger() != Run.Trigger.SCHEDULE ? PERSONAL_ERROR : error(paragraph);
+    return personal && run.trigger() != Run.Trigger.SCHEDULE
+        ? PERSONAL_ERROR
+        : ErrorLine.of(texts(paragraph));
   }
 
-  /** The last part of the result, because the output precedes the error. */
-  private static String error(Paragraph paragraph) {
+  /** The texts of a failed paragraph; at least one. A plot can follow the error. */
+  private static List<String> texts(Paragraph paragraph) {
     InterpreterResult result = paragraph.getReturn();
     List<InterpreterResultMessage> parts = result == null ? List.of() : result.message();
-    for (int i = parts.size() - 1; i >= 0; i--) {
-      String text = parts.get(i).getData();
-      if (text != null && !text.isBlank()) {
-        return text;
+    List<String> texts = new ArrayList<>();
+    for (InterpreterResultMessage part : parts) {
+      String text = part.getData();
+      if (part.getType() != InterpreterResult.Type.IMG && text != null && !text.isBlank()) {
+        texts.add(text);
       }
     }
-    return Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed");
+    if (texts.isEmpty()) {
+      texts.add(Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed"));
+    }
+    return texts;
   }
 
   @Override

@@ -50,6 +50,15 @@ public class ZeppelinRunTest {
     }
   }
 
+  @Test
+  public void theExceptionIsRecordedBetweenOutputAndAPlot() {
+    Note note = mock(Note.class);
+    Paragraph paragraph = failed(note);
+    paragraph.getReturn().add(InterpreterResult.Type.TEXT, "loading\nKeyError: 1");
+    paragraph.getReturn().add(InterpreterResult.Type.IMG, "iVBOR");
+    assertEquals("KeyError: 1", run(note, Run.Trigger.REST).recordedError(paragraph));
+  }
+
   private static Paragraph failed(Note note) {
     Paragraph paragraph = new Paragraph("p", note, null);
     paragraph.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
