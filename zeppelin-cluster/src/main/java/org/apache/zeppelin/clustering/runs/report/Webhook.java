@@ -116,7 +116,9 @@ public final class Webhook implements AutoCloseable {
   private int post(Run run) throws IOException, InterruptedException {
     JsonObject json = RunJson.of(run, true);
     json.addProperty("cluster", cluster);
-    paths.apply(run.noteId()).ifPresent(path -> json.addProperty("path", path));
+    Optional<String> path = paths.apply(run.noteId());
+    path.ifPresent(known -> json.addProperty("path", known));
+    json.addProperty("text", text(run, path.orElse(run.noteId())));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(settings.url)
             .timeout(Duration.ofMillis(settings.timeoutMillis))
@@ -131,6 +133,23 @@ public final class Webhook implements AutoCloseable {
         http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     response.body().close();
     return response.statusCode();
+  }
+
+  /** The line that a chat shows. */
+  private String text(Run run, String note) {
+    return "Run "
+        + RunJson.word(run.outcome())
+        + ": note "
+        + literal(note)
+        + " in cluster "
+        + literal(cluster)
+        + (run.error().isEmpty() ? "" : ": " + literal(run.error()));
+  }
+
+  /** A code span disables Markdown. Slack's mentions and links also need its three escapes. */
+  private static String literal(String text) {
+    String line = text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ").replace('`', '\'').strip();
+    return "`" + line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;") + "`";
   }
 
   private static String reason(Exception e) {

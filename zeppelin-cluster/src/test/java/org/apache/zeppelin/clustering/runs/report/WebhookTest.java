@@ -159,6 +159,16 @@ public class WebhookTest {
   }
 
   @Test
+  public void theLineForAChatHasNoMarkupOfUsers() throws Exception {
+    open(LONG_MILLIS);
+    runs.end(runs.next("A").outcome(Run.Outcome.FAILED).error("` <!channel>\n*a* &lt;"));
+    assertEquals(
+        "Run failed: note `/&lt;/script&gt; \"a\\b\"  [31m \u00e4\u4e2d` in cluster `east`:"
+            + " `' &lt;!channel&gt; *a* &amp;lt;`",
+        received().get("text").getAsString());
+  }
+
+  @Test
   public void passingErrorsAreRepeatedUntilOneAttemptSucceeds() throws Exception {
     open(LONG_MILLIS, BROKEN, 429);
     runs.end("A", Run.Outcome.FAILED);
