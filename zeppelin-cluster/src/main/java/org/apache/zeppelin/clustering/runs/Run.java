@@ -31,7 +31,7 @@ public final class Run {
     CANCELLED,
     /** The schedule was due while the note was still running. */
     SKIPPED,
-    /** The schedule was due while no majority of servers was reachable. */
+    /** The schedule was due while no majority of servers was reachable, or at an omitted time. */
     MISSED
   }
 

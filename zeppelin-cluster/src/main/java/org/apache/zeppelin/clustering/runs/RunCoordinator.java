@@ -488,13 +488,21 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Records a missed firing once, however many servers report it. Does not block. */
   public void missed(String noteId, long dueMillis) {
+    missed(
+        noteId,
+        dueMillis,
+        "No majority of servers was reachable, or the note could not be opened, before a later run"
+            + " was due");
+  }
+
+  /** Like {@link #missed(String, long)}, with another reason for the user. */
+  public void missed(String noteId, long dueMillis, String reason) {
     byte[] firing = (noteId + " " + dueMillis).getBytes(StandardCharsets.UTF_8);
     String id = UUID.nameUUIDFromBytes(firing).toString().replace("-", "");
     notStarted(
         newRun(id, noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis),
         Run.Outcome.MISSED,
-        "No majority of servers was reachable, or the note could not be opened, before a later run"
-            + " was due");
+        reason);
   }
 
   /** Adds a run to the history that has not started. Does not block. */

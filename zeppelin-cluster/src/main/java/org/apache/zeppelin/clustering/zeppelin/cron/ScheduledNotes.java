@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private final CronCoordinator firings;
   private final ScheduleZone zone;
 
+  /** Omitted firings are recorded up to this time. Only the timer uses it. */
+  private Instant checked = Instant.now();
+
   public ScheduledNotes(
       ClusterServices services,
       ZeppelinRelease zeppelin,
@@ -85,6 +89,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
         () -> {
           if (jobs.isStarted() && servers.session().isPresent()) {
             local.stored().run();
+            Instant now = Instant.now();
+            local.recordOmitted(checked, now);
+            checked = now;
           }
         },
         0,

@@ -5,12 +5,16 @@ import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
@@ -216,17 +220,48 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         .forEach(
             (noteId, cron) -> {
               if (present(noteId)) {
-                schedules.add(new Schedule(noteId, cron, next(cron)));
+                schedules.add(new Schedule(noteId, cron, next(cron, zone.present(), Instant.now())));
               }
             });
     return schedules;
   }
 
-  private long next(String cron) {
+  /**
+   * If the clocks were set forward in this period, records a missed run for each schedule that has
+   * lost a firing. Quartz drops such firings. Does not block.
+   */
+  void recordOmitted(Instant after, Instant until) {
+    TimeZone present = zone.present();
+    ZoneOffsetTransition change = present.toZoneId().getRules().nextTransition(after);
+    if (change == null || !change.isGap() || change.getInstant().isAfter(until)) {
+      return;
+    }
+    long begin = change.getInstant().toEpochMilli();
+    long end = begin + change.getDuration().toMillis();
+    Instant before = change.getInstant().minusSeconds(1);
+    TimeZone unchanged = TimeZone.getTimeZone(change.getOffsetBefore());
+    for (Schedule schedule : schedules()) {
+      long omitted = next(schedule.expression(), unchanged, before);
+      long actual = next(schedule.expression(), present, before);
+      // An hourly schedule loses nothing: it fires at the same instant, as 03:30 instead of 02:30.
+      if (omitted >= begin && omitted < end && (actual == 0 || actual > omitted)) {
+        String reason =
+            "The change to daylight saving time has omitted "
+                + LocalTime.ofInstant(Instant.ofEpochMilli(omitted), change.getOffsetBefore())
+                + " in "
+                + present.getID()
+                + ". Run the note manually if you need this run";
+        runs.coordinator().missed(schedule.noteId(), begin, reason);
+      }
+    }
+  }
+
+  /** Returns 0 if the schedule has no further firing. */
+  private static long next(String cron, TimeZone timeZone, Instant after) {
     try {
       CronExpression schedule = new CronExpression(cron);
-      schedule.setTimeZone(zone.present());
-      Date next = schedule.getNextValidTimeAfter(new Date());
+      schedule.setTimeZone(timeZone);
+      Date next = schedule.getNextValidTimeAfter(Date.from(after));
       return next == null ? 0 : next.getTime();
     } catch (ParseException e) {
       return 0;
