@@ -32,7 +32,7 @@ final class Candidates {
    * The interpreter group id without the setting id: the user, the note, or a name for all users.
    * For an isolated run, it is the note without the start time, so that all runs find their files.
    */
-  private static String scope(GroupRequest request) {
+  static String scope(GroupRequest request) {
     String setting = request.settingId() + "-";
     String group = request.interpreterGroupId();
     String isolated = request.settingName() + "-isolated-";

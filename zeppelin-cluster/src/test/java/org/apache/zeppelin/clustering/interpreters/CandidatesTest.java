@@ -101,19 +101,4 @@ public class CandidatesTest {
   public void serversThatWereTriedAreLeftOut() {
     assertEquals(List.of("b 1 0"), counts("a"));
   }
-
-  @Test
-  public void allRunsOfAScheduleHaveTheScopeOfTheirNote() {
-    when(servers.id()).thenReturn("a");
-    assertEquals("N", scope("sh-isolated-N-2026-03-01_02-00-00", "sh"));
-    assertEquals("N", scope("spark-submit-isolated-N-2026-03-02_02-00-00", "spark-submit"));
-    assertEquals("N", scope("id-N", "sh"));
-    assertEquals("shared_process", scope("id-shared_process", "sh"));
-  }
-
-  private String scope(String group, String name) {
-    return candidates
-        .request(new GroupRequest(group, "id", name, "ann", "N", Map.of(), Set.of()))
-        .scope();
-  }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -203,7 +204,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
    * Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. The id replaces the
    * name of every note: metrics need no login, and a series stays when its note becomes private.
    */
-  private void measure(String noteId, String result, long nanos) {
+  static void measure(String noteId, String result, long nanos) {
     Metrics.timer("cronjob", "nodeid", noteId, "name", noteId, "result", result)
         .record(nanos, TimeUnit.NANOSECONDS);
   }
@@ -226,34 +227,42 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     return schedules;
   }
 
-  /**
-   * If the clocks were set forward in this period, records a missed run for each schedule that has
-   * lost a firing. Quartz drops such firings. Does not block.
-   */
+  /** Records the firings that daylight saving time has omitted in this period. Does not block. */
   void recordOmitted(Instant after, Instant until) {
-    TimeZone present = zone.present();
-    ZoneOffsetTransition change = present.toZoneId().getRules().nextTransition(after);
+    omitted(this::schedules, zone.present(), after, until)
+        .forEach(run -> runs.coordinator().missed(run.noteId(), run.dueMillis(), run.error()));
+  }
+
+  /**
+   * If the clocks were set forward in this period, returns one run for each schedule of which
+   * Quartz drops firings. The run has only its note, the time of the change, and the reason.
+   */
+  static List<Run> omitted(
+      Supplier<List<Schedule>> schedules, TimeZone timeZone, Instant after, Instant until) {
+    List<Run> missed = new ArrayList<>();
+    ZoneOffsetTransition change = timeZone.toZoneId().getRules().nextTransition(after);
     if (change == null || !change.isGap() || change.getInstant().isAfter(until)) {
-      return;
+      return missed;
     }
     long begin = change.getInstant().toEpochMilli();
     long end = begin + change.getDuration().toMillis();
     Instant before = change.getInstant().minusSeconds(1);
     TimeZone unchanged = TimeZone.getTimeZone(change.getOffsetBefore());
-    for (Schedule schedule : schedules()) {
+    for (Schedule schedule : schedules.get()) {
       long omitted = next(schedule.expression(), unchanged, before);
-      long actual = next(schedule.expression(), present, before);
+      long actual = next(schedule.expression(), timeZone, before);
       // An hourly schedule loses nothing: it fires at the same instant, as 03:30 instead of 02:30.
       if (omitted >= begin && omitted < end && (actual == 0 || actual > omitted)) {
         String reason =
             "The change to daylight saving time has omitted "
                 + LocalTime.ofInstant(Instant.ofEpochMilli(omitted), change.getOffsetBefore())
                 + " in "
-                + present.getID()
+                + timeZone.getID()
                 + ". Run the note manually if you need this run";
-        runs.coordinator().missed(schedule.noteId(), begin, reason);
+        missed.add(Run.builder("", schedule.noteId()).dueMillis(begin).error(reason).build());
       }
     }
+    return missed;
   }
 
   /** Returns 0 if the schedule has no further firing. */
