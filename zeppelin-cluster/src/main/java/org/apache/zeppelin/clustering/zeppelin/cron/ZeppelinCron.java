@@ -5,13 +5,18 @@ import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -195,11 +200,12 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     measure(noteId, "skipped", 0);
   }
 
-  /** Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. */
-  private void measure(String noteId, String result, long nanos) {
-    String path = notes.getNotesInfo().getOrDefault(noteId, "unknown");
-    String name = path.substring(path.lastIndexOf('/') + 1);
-    Metrics.timer("cronjob", "nodeid", noteId, "name", name, "result", result)
+  /**
+   * Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. The id replaces the
+   * name of every note: metrics need no login, and a series stays when its note becomes private.
+   */
+  static void measure(String noteId, String result, long nanos) {
+    Metrics.timer("cronjob", "nodeid", noteId, "name", noteId, "result", result)
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 
@@ -215,17 +221,56 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         .forEach(
             (noteId, cron) -> {
               if (present(noteId)) {
-                schedules.add(new Schedule(noteId, cron, next(cron)));
+                schedules.add(new Schedule(noteId, cron, next(cron, zone.present(), Instant.now())));
               }
             });
     return schedules;
   }
 
-  private long next(String cron) {
+  /** Records the firings that daylight saving time has omitted in this period. Does not block. */
+  void recordOmitted(Instant after, Instant until) {
+    omitted(this::schedules, zone.present(), after, until)
+        .forEach(run -> runs.coordinator().missed(run.noteId(), run.dueMillis(), run.error()));
+  }
+
+  /**
+   * If the clocks were set forward in this period, returns one run for each schedule of which
+   * Quartz drops firings. The run has only its note, the time of the change, and the reason.
+   */
+  static List<Run> omitted(
+      Supplier<List<Schedule>> schedules, TimeZone timeZone, Instant after, Instant until) {
+    List<Run> missed = new ArrayList<>();
+    ZoneOffsetTransition change = timeZone.toZoneId().getRules().nextTransition(after);
+    if (change == null || !change.isGap() || change.getInstant().isAfter(until)) {
+      return missed;
+    }
+    long begin = change.getInstant().toEpochMilli();
+    long end = begin + change.getDuration().toMillis();
+    Instant before = change.getInstant().minusSeconds(1);
+    TimeZone unchanged = TimeZone.getTimeZone(change.getOffsetBefore());
+    for (Schedule schedule : schedules.get()) {
+      long omitted = next(schedule.expression(), unchanged, before);
+      long actual = next(schedule.expression(), timeZone, before);
+      // An hourly schedule loses nothing: it fires at the same instant, as 03:30 instead of 02:30.
+      if (omitted >= begin && omitted < end && (actual == 0 || actual > omitted)) {
+        String reason =
+            "The change to daylight saving time has omitted "
+                + LocalTime.ofInstant(Instant.ofEpochMilli(omitted), change.getOffsetBefore())
+                + " in "
+                + timeZone.getID()
+                + ". Run the note manually if you need this run";
+        missed.add(Run.builder("", schedule.noteId()).dueMillis(begin).error(reason).build());
+      }
+    }
+    return missed;
+  }
+
+  /** Returns 0 if the schedule has no further firing. */
+  private static long next(String cron, TimeZone timeZone, Instant after) {
     try {
       CronExpression schedule = new CronExpression(cron);
-      schedule.setTimeZone(zone.present());
-      Date next = schedule.getNextValidTimeAfter(new Date());
+      schedule.setTimeZone(timeZone);
+      Date next = schedule.getNextValidTimeAfter(Date.from(after));
       return next == null ? 0 : next.getTime();
     } catch (ParseException e) {
       return 0;

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.cron;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Timer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.Schedule;
+import org.junit.Test;
+
+/** What a server in Berlin records about firings that do not run. */
+public class ZeppelinCronTest {
+
+  private static final Instant SPRING = Instant.parse("2024-03-31T01:00:00Z");
+  private static final Instant AUTUMN = Instant.parse("2024-10-27T01:00:00Z");
+
+  @Test
+  public void theMetricHasTheIdInPlaceOfTheName() {
+    ZeppelinCron.measure("N", "skipped", 0);
+    Timer timer = Metrics.globalRegistry.get("cronjob").tag("nodeid", "N").timer();
+    Metrics.globalRegistry.remove(timer);
+    assertEquals("N", timer.getId().getTag("name"));
+  }
+
+  @Test
+  public void aTimeThatDaylightSavingOmitsIsMissedOnce() {
+    Map.of("0 30 2 * * ?", "02:30", "0 0/5 2 * * ?", "02:00", "0 59 2 31 3 ? 2024", "02:59")
+        .forEach(
+            (cron, time) -> {
+              List<Run> missed = pass(SPRING, cron);
+              assertEquals(cron, 1, missed.size());
+              assertEquals(SPRING.toEpochMilli(), missed.get(0).dueMillis());
+              assertTrue(cron, missed.get(0).error().contains(time + " in Europe/Berlin"));
+            });
+  }
+
+  @Test
+  public void otherSchedulesMissNothing() {
+    for (String cron :
+        List.of("0 30 * * * ?", "* * * * * ?", "0 0 3 * * ?", "59 59 1 * * ?", "0 0 2 ? * MON")) {
+      assertEquals(cron, List.of(), pass(SPRING, cron));
+    }
+    assertEquals(List.of(), pass(AUTUMN, "0 30 2 * * ?"));
+  }
+
+  /** Checks as often as the timer, from a second before the change to a second after it. */
+  private static List<Run> pass(Instant change, String cron) {
+    List<Run> missed = new ArrayList<>();
+    for (long millis = -1_000; millis < 1_000; millis += 250) {
+      missed.addAll(
+          ZeppelinCron.omitted(
+              () -> List.of(new Schedule("N", cron, 0)),
+              TimeZone.getTimeZone("Europe/Berlin"),
+              change.plusMillis(millis),
+              change.plusMillis(millis + 250)));
+    }
+    return missed;
+  }
+}
