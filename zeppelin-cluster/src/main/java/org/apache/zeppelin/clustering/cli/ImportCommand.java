@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
@@ -49,6 +50,8 @@ final class ImportCommand extends ClusterCommand {
 
   private final List<NoteFile> files = new ArrayList<>();
 
+  private final SavedPermissions saved = new SavedPermissions();
+
   /** The reasons by the names of the files. */
   private final Map<String, String> failures = new TreeMap<>();
 
@@ -59,7 +62,11 @@ final class ImportCommand extends ClusterCommand {
     private final String id;
     private final String path;
 
-    private NoteFile(Path file, Json realPaths) {
+    /** By note id; empty unless the file is from a backup. */
+    private final Optional<Json> permissions;
+
+    private NoteFile(Path file, Json realPaths) throws IOException {
+      this.permissions = saved.around(Files.exists(file) ? file.toRealPath() : file);
       this.file = file;
       this.name = name(file);
       String note = name.substring(0, name.length() - SUFFIX.length());
@@ -84,7 +91,14 @@ final class ImportCommand extends ClusterCommand {
       throw new CommandException(ExitStatus.USAGE, "Cannot import " + directory + ": " + reason);
     }
     // Fails once, instead of once for each file, if this user or this cluster cannot import.
-    client.post("import", Json.object("dryRun", "true"));
+    Json server = client.post("import", Json.object("dryRun", "true")).body();
+    if (!server.get("backup").isTrue()
+        && files.stream().anyMatch(file -> file.permissions.isPresent())) {
+      throw new CommandException(
+          ExitStatus.REFUSED,
+          "Cannot import a backup: the server has an earlier release, which could make private"
+              + " notes public. Complete the upgrade");
+    }
     Map<String, Integer> results = new HashMap<>();
     for (int i = 0; i < files.size(); i++) {
       NoteFile each = files.get(i);
@@ -106,11 +120,17 @@ final class ImportCommand extends ClusterCommand {
   private String send(ClusterClient client, NoteFile note)
       throws CommandException, InterruptedException {
     try {
+      String text = Files.readString(note.file);
       Json request =
-          Json.object("id", note.id)
-              .with("path", note.path)
-              .with("dryRun", String.valueOf(dryRun))
-              .with("text", Files.readString(note.file));
+          Json.object("id", note.id).with("path", note.path).with("dryRun", String.valueOf(dryRun));
+      if (note.permissions.isPresent()) {
+        // A server of an earlier release finds no text, so it cannot add a public note.
+        Json permissions = note.permissions.get().get(note.id);
+        request =
+            request.with("backup", Json.object("text", text).with("permissions", permissions));
+      } else {
+        request = request.with("text", text);
+      }
       return client.post("import", request).body().get("result").text();
     } catch (CharacterCodingException e) {
       failures.put(note.name, "The file is not in UTF-8");
@@ -150,7 +170,8 @@ final class ImportCommand extends ClusterCommand {
           }
 
           @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
             if (!isHidden(file) && name(file).endsWith(SUFFIX)) {
               files.add(new NoteFile(file, realPaths));
               if (!attributes.isRegularFile()) {

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -42,10 +44,17 @@ public final class ClusterActions {
   public interface Import {
     /**
      * @param id of the note; empty for the note with this path
+     * @param permission for a note that is added; empty for those of any new note
      * @return the id, and as "result" one of added, updated and unchanged
      * @throws IllegalArgumentException if the file is refused, with a message for the user
      */
-    Map<String, String> run(String id, String path, String text, boolean dryRun, String user)
+    Map<String, String> run(
+        String id,
+        String path,
+        String text,
+        Optional<Permission> permission,
+        boolean dryRun,
+        String user)
         throws IOException;
   }
 
@@ -115,9 +124,31 @@ public final class ClusterActions {
     }
     boolean dry = Boolean.parseBoolean(dryRun);
     String path = body.text("path", "");
-    return dry && path.isEmpty()
-        ? Outcome.DONE
-        : Outcome.done("", ready.run(body.text("id", ""), path, body.text("text", ""), dry, user));
+    if (dry && path.isEmpty()) {
+      return Outcome.done("", Map.of("backup", true));
+    }
+    Optional<JsonBody> saved = body.object("backup");
+    String text = saved.orElse(body).text("text", "");
+    Optional<Permission> permission = saved.map(each -> permission(each, user));
+    return Outcome.done("", ready.run(body.text("id", ""), path, text, permission, dry, user));
+  }
+
+  /** A note whose permissions the backup does not have is private to the administrator. */
+  private static Permission permission(JsonBody saved, String user) {
+    Optional<JsonBody> known =
+        saved
+            .object("permissions")
+            .filter(
+                lists ->
+                    lists.names("owners").stream().noneMatch(name -> name.startsWith("nobody: ")));
+    Set<String> administrator = Set.of(user.isBlank() ? "anonymous" : user);
+    Permission permission = Permission.PUBLIC;
+    for (Permission.Kind kind : Permission.Kind.values()) {
+      String field = kind.name().toLowerCase(Locale.ROOT);
+      permission =
+          permission.with(kind, known.map(lists -> lists.names(field)).orElse(administrator));
+    }
+    return permission;
   }
 
   private Outcome backUp(Path directory) throws IOException {

@@ -6,6 +6,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
 /**
@@ -21,6 +24,10 @@ final class JsonBody {
    */
   JsonBody(byte[] content) {
     this.fields = parse(new String(content, StandardCharsets.UTF_8).trim());
+  }
+
+  private JsonBody(JsonObject fields) {
+    this.fields = fields;
   }
 
   private static JsonObject parse(String text) {
@@ -52,6 +59,34 @@ final class JsonBody {
       throw new IllegalArgumentException(field + " must be a string");
     }
     return value.getAsString();
+  }
+
+  /** Returns empty if the field is missing or null. */
+  Optional<JsonBody> object(String field) {
+    JsonElement value = fields.get(field);
+    if (value == null || value.isJsonNull()) {
+      return Optional.empty();
+    }
+    if (!value.isJsonObject()) {
+      throw new IllegalArgumentException(field + " must be an object");
+    }
+    return Optional.of(new JsonBody(value.getAsJsonObject()));
+  }
+
+  /** Returns a required list of users and roles. */
+  Set<String> names(String field) {
+    String refusal = field + " must be a list of names";
+    if (!fields.has(field) || !fields.get(field).isJsonArray()) {
+      throw new IllegalArgumentException(refusal);
+    }
+    Set<String> names = new HashSet<>();
+    for (JsonElement name : fields.getAsJsonArray(field)) {
+      if (!name.isJsonPrimitive() || name.getAsString().trim().isEmpty()) {
+        throw new IllegalArgumentException(refusal);
+      }
+      names.add(name.getAsString());
+    }
+    return names;
   }
 
   /** Returns a required field with the id of a server. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -67,6 +68,7 @@ import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
+import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
  * Creates, starts and closes everything that needs Zeppelin's notebook and interpreter settings.
@@ -368,6 +370,13 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public Optional<String> noteAt(String path) {
     return tree.local().noteAt(path);
+  }
+
+  @Override
+  public void add(Note note, AuthenticationInfo user, Permission permission) throws IOException {
+    String noteId = note.getId();
+    tree.actions()
+        .add(note, user, session -> access().gateway().ofRestored(session, noteId, permission));
   }
 
   @Override

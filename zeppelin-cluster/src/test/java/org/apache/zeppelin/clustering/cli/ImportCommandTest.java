@@ -31,7 +31,7 @@ public class ImportCommandTest {
 
   @Before
   public void start() throws IOException {
-    server = new FakeServer().on("POST import", "{\"result\":\"added\"}");
+    server = new FakeServer().on("POST import", "{\"result\":\"added\",\"backup\":true}");
   }
 
   @After
@@ -91,6 +91,38 @@ public class ImportCommandTest {
             "1 added, 0 updated, 0 unchanged, 6 failed")) {
       assertTrue(out.toString(), out.toString().contains(line));
     }
+  }
+
+  private Json last() {
+    String request = server.requests().get(server.requests().size() - 1);
+    return Json.parse(request.substring(request.indexOf('{')));
+  }
+
+  @Test
+  public void aNoteOfABackupIsNeverSentAsAnOrdinaryFile() throws IOException {
+    write("notebook/.copy-of", "");
+    write("notebook/team/pay_A.zpln", "{}");
+    Path conf = write("conf/notebook-authorization.json", "{'authInfo':{'A':{'owners':['bob']}}}");
+    for (String directory : List.of("", "/notebook", "/notebook/team")) {
+      assertEquals(ExitStatus.OK, run(directory));
+      assertEquals("{\"owners\":[\"bob\"]}", last().get("backup").get("permissions").toString());
+      assertTrue(last().get("text").isAbsent());
+    }
+    Files.writeString(conf, "{'authInfo':{");
+    assertEquals(ExitStatus.USAGE, run("/notebook"));
+    Files.delete(conf);
+    assertEquals(ExitStatus.OK, run("/notebook"));
+    assertEquals("{}", last().get("backup").get("text").text());
+  }
+
+  @Test
+  public void anEarlierReleaseGetsNoBackup() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "null");
+    write(".copy-of", "");
+    write("pay_A.zpln", "{}");
+    assertEquals(ExitStatus.REFUSED, run(""));
+    assertEquals(List.of(), sent());
   }
 
   @Test

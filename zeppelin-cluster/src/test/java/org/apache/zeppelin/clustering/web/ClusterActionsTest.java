@@ -28,7 +28,9 @@ public class ClusterActionsTest {
             backups.add(directory);
             return List.of();
           },
-          () -> (id, path, text, dryRun, user) -> Map.of("result", "dry=" + dryRun),
+          () ->
+              (id, path, text, permission, dryRun, user) ->
+                  Map.of("result", permission.map(each -> text + each).orElse("dry=" + dryRun)),
           mock(ProcessActions.class),
           mock(Notices.class));
 
@@ -36,6 +38,26 @@ public class ClusterActionsTest {
   public void aMisspelledDryRunImportsNothing() throws IOException {
     assertThrows(IllegalArgumentException.class, () -> importNote("'yes'"));
     assertEquals(Map.of("result", "dry=true"), importNote("true"));
+  }
+
+  @Test
+  public void aNoteOfABackupHasItsPermissionsOrIsPrivate() throws IOException {
+    assertEquals(
+        Map.of("result", "T{OWNERS=[bob], READERS=[team], WRITERS=[cy], RUNNERS=[]}"),
+        restore("{'owners':['bob'],'readers':['team'],'writers':['cy'],'runners':[]}"));
+    for (String unknown : List.of("null", "{'owners':['nobody: not found']}")) {
+      assertEquals(
+          Map.of("result", "T{OWNERS=[ann], READERS=[ann], WRITERS=[ann], RUNNERS=[ann]}"),
+          restore(unknown));
+    }
+    for (String damaged :
+        List.of("7", "{}", "{'owners':['bob'],'readers':[' '],'writers':[],'runners':[]}")) {
+      assertThrows(IllegalArgumentException.class, () -> restore(damaged));
+    }
+  }
+
+  private Object restore(String permissions) throws IOException {
+    return importNote("false,'backup':{'text':'T','permissions':" + permissions + "}");
   }
 
   private Object importNote(String dryRun) throws IOException {

@@ -42,6 +42,13 @@ public final class Json {
     return new Json(object);
   }
 
+  /** Returns a copy of this object with one more value. */
+  public Json with(String field, Json other) {
+    JsonObject object = value.getAsJsonObject().deepCopy();
+    object.add(field, other.value);
+    return new Json(object);
+  }
+
   /** Creates an object without fields. */
   public static Json empty() {
     return new Json(new JsonObject());

@@ -37,7 +37,7 @@ public final class ExportDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ExportDirectory.class);
 
   /** Has the id of the store, and at least the time of the newest file. */
-  private static final String MARKER = ".copy-of";
+  private static final String MARKER = NoteFiles.COPY_OF;
 
   /** Each file has its own name: another server can write to the same directory by mistake. */
   private static final String UNFINISHED = ".unfinished-";

@@ -35,6 +35,9 @@ public final class NoteFiles {
   /** The paths by note id, as JSON. */
   public static final String PATHS = ".note-paths.json";
 
+  /** Marks a directory to which a cluster writes its notes. */
+  public static final String COPY_OF = ".copy-of";
+
   /** Prefix of the folders to which a restore moves what is in its way. */
   static final String ASIDE = ".before-restore-";
 

@@ -96,6 +96,15 @@ public final class PermissionGateway {
     return permission;
   }
 
+  /** Returns the commands that give a new note the permissions from a backup. */
+  public List<Command> ofRestored(String session, String noteId, Permission saved) {
+    Permission permission = saved;
+    for (Kind kind : Kind.values()) {
+      permission = permission.with(kind, names(saved.names(kind)));
+    }
+    return permissions.ofNew(session, noteId, permission);
+  }
+
   /**
    * Changes the permissions of a note.
    *

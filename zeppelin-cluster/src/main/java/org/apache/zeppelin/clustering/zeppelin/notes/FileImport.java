@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -70,6 +71,9 @@ public final class FileImport implements ClusterActions.Import {
 
     Optional<String> noteAt(String path);
 
+    /** Adds a note to the tree with these permissions, in one commit. */
+    void add(Note note, AuthenticationInfo user, Permission permission) throws IOException;
+
     /** Updates the schedule, the search index and the open pages from the note in memory. */
     void imported(String noteId, boolean added) throws IOException;
   }
@@ -101,7 +105,13 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   @Override
-  public Map<String, String> run(String id, String path, String text, boolean dryRun, String user)
+  public Map<String, String> run(
+      String id,
+      String path,
+      String text,
+      Optional<Permission> permission,
+      boolean dryRun,
+      String user)
       throws IOException {
     Optional<String> atPath = member.noteAt(path);
     String noteId =
@@ -117,7 +127,7 @@ public final class FileImport implements ClusterActions.Import {
       requireFree(noteId, path, atPath);
       result = "added";
       if (!dryRun) {
-        add(note, user);
+        add(note, user, permission);
       }
     } else if (!present.get().equals(path)) {
       throw new IllegalArgumentException(
@@ -202,9 +212,13 @@ public final class FileImport implements ClusterActions.Import {
     return content;
   }
 
-  /** The note gets the permissions of any new note of this user, together with its claim. */
-  private void add(Note note, String user) throws IOException {
-    notes.addNote(note, new AuthenticationInfo(user));
+  /** The note gets its permissions together with its claim. */
+  private void add(Note note, String user, Optional<Permission> permission) throws IOException {
+    if (permission.isPresent()) {
+      member.add(note, new AuthenticationInfo(user), permission.get());
+    } else {
+      notes.addNote(note, new AuthenticationInfo(user));
+    }
     notes.saveNote(note, new AuthenticationInfo(user));
     imported(note, user, true);
   }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -85,15 +86,21 @@ public final class TreeActions {
 
   /** Adds a new note with its first permissions. Other servers list it after its first save. */
   public void add(Note note, AuthenticationInfo user) throws IOException {
+    add(note, user, session -> member.firstPermissions(session, note.getId(), user));
+  }
+
+  /**
+   * Adds a new note with other permissions than the default ones.
+   *
+   * @param permissions gives the commands that set them, for the session of this server
+   */
+  public void add(Note note, AuthenticationInfo user, Function<String, List<Command>> permissions)
+      throws IOException {
     String path = NoteTree.normal(note.getPath());
     StoragePath.requireNote(path);
     requireFileName(note.getId(), path);
     try {
-      tree.add(
-          note.getId(),
-          path,
-          session -> member.firstPermissions(session, note.getId(), user),
-          () -> local.add(note, user));
+      tree.add(note.getId(), path, permissions, () -> local.add(note, user));
     } catch (TreeRefusedException e) {
       throw aboutNote(note.getId(), e);
     }
