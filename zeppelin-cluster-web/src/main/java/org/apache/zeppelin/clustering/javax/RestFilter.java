@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.javax;
 import com.google.gson.Gson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -114,6 +115,11 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (cluster == null) {
       return;
     }
+    String path = request.getUriInfo().getPath();
+    String relative = path.startsWith("/") ? path.substring(1) : path;
+    if (relative.startsWith(PREFIX)) {
+      limitBody(request);
+    }
     String query = request.getUriInfo().getRequestUri().getRawQuery();
     if (cluster.caller() == null) {
       String whole = request.getUriInfo().getPath(false) + (query == null ? "" : "?" + query);
@@ -123,8 +129,6 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       request.abortWith(Response.status(Response.Status.BAD_REQUEST).build());
       return;
     }
-    String path = request.getUriInfo().getPath();
-    String relative = path.startsWith("/") ? path.substring(1) : path;
     ClusterRest.Answer answer = null;
     if (relative.startsWith(PREFIX)) {
       byte[] body = request.getEntityStream().readAllBytes();
@@ -161,6 +165,15 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       }
       request.abortWith(response.build());
     }
+  }
+
+  private static void limitBody(ContainerRequestContext request) throws IOException {
+    byte[] body = request.getEntityStream().readNBytes(ClusterRest.MAX_BODY_BYTES + 1);
+    if (body.length > ClusterRest.MAX_BODY_BYTES) {
+      // A client that is still sending would not receive the refusal.
+      request.getEntityStream().transferTo(OutputStream.nullOutputStream());
+    }
+    request.setEntityStream(new ByteArrayInputStream(body));
   }
 
   private static byte[] copyOfBody(ContainerRequestContext request) throws IOException {

@@ -14,16 +14,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
+import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,14 +38,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Adds or updates notes from the .zpln files in a directory, unless the servers share a"
-          + " storage. The former text of a note stays as a revision.",
+      "Adds or updates notes from the .zpln, .json and .ipynb files in a directory, unless the"
+          + " servers share a storage. The former text of a note stays as a revision.",
       "The file team/Plan_2A94M5J1Z.zpln is the note /team/Plan with the id 2A94M5J1Z. A file"
-          + " without '_' in its name is the note with its path."
+          + " without an id in its name is the note with its path. A file can have up to "
+          + ClusterRest.MAX_FILE_MIB
+          + " MiB."
     })
 final class ImportCommand extends ClusterCommand {
 
   private static final String SUFFIX = ".zpln";
+  private static final long MAX_BYTES = (long) ClusterRest.MAX_FILE_MIB << 20;
+
+  /** The ids that Zeppelin and this command generate. */
+  private static final Pattern GENERATED_ID =
+      Pattern.compile("[23][0-9A-Z]{8}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
   @Parameters(paramLabel = "DIRECTORY", description = "on this machine")
   private Path directory;
@@ -54,6 +66,9 @@ final class ImportCommand extends ClusterCommand {
 
   /** The reasons by the names of the files. */
   private final Map<String, String> failures = new TreeMap<>();
+
+  /** The same for files that are left out without an error. */
+  private final Map<String, String> skipped = new TreeMap<>();
 
   /** A file, and the note that its name stands for. */
   private final class NoteFile {
@@ -69,10 +84,17 @@ final class ImportCommand extends ClusterCommand {
       this.permissions = saved.around(Files.exists(file) ? file.toRealPath() : file);
       this.file = file;
       this.name = name(file);
-      String note = name.substring(0, name.length() - SUFFIX.length());
+      String note = name.substring(0, name.lastIndexOf('.'));
       int mark = note.lastIndexOf('_');
-      boolean hasId = mark > note.lastIndexOf('/');
-      this.id = hasId ? note.substring(mark + 1) : "";
+      String end = note.substring(mark + 1);
+      boolean hasId =
+          mark > note.lastIndexOf('/')
+              && !end.isEmpty()
+              && (GENERATED_ID.matcher(end).matches()
+                  || !realPaths.get(end).isAbsent()
+                  || permissions.filter(all -> !all.get(end).isAbsent()).isPresent()
+                  || content(file).filter(json -> json.get("id").text().equals(end)).isPresent());
+      this.id = hasId ? end : "";
       // The substitute names of a backup or a mirror have a tilde.
       Json real = realPaths.get(id);
       this.path =
@@ -89,6 +111,11 @@ final class ImportCommand extends ClusterCommand {
     } catch (IOException e) {
       String reason = e instanceof FileSystemException ? e.toString() : e.getMessage();
       throw new CommandException(ExitStatus.USAGE, "Cannot import " + directory + ": " + reason);
+    }
+    skipped.forEach((name, reason) -> say(name + " is skipped: " + reason + "."));
+    if (files.isEmpty() && failures.isEmpty()) {
+      throw new CommandException(
+          ExitStatus.USAGE, directory + " is not a directory with .zpln, .json or .ipynb notes");
     }
     // Fails once, instead of once for each file, if this user or this cluster cannot import.
     Json server = client.post("import", Json.object("dryRun", "true")).body();
@@ -113,7 +140,8 @@ final class ImportCommand extends ClusterCommand {
             + (results.getOrDefault("added", 0) + " added, ")
             + (results.getOrDefault("updated", 0) + " updated, ")
             + (results.getOrDefault("unchanged", 0) + " unchanged, ")
-            + (failures.size() + " failed."));
+            + (failures.size() + " failed")
+            + (skipped.isEmpty() ? "." : ", " + skipped.size() + " skipped."));
     return failures.isEmpty() ? ExitStatus.OK : ExitStatus.PROBLEM;
   }
 
@@ -147,8 +175,11 @@ final class ImportCommand extends ClusterCommand {
   }
 
   /** Like Zeppelin, this follows links and skips hidden files. */
-  private void list() throws IOException, CommandException {
+  private void list() throws IOException {
     directory = directory.toRealPath();
+    if (!Files.isDirectory(directory)) {
+      throw new IOException("this is not a directory");
+    }
     for (Path above = directory; above != null; above = above.getParent()) {
       requireUpToDate(above);
     }
@@ -172,11 +203,8 @@ final class ImportCommand extends ClusterCommand {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
-            if (!isHidden(file) && name(file).endsWith(SUFFIX)) {
-              files.add(new NoteFile(file, realPaths));
-              if (!attributes.isRegularFile()) {
-                failures.put(name(file), "This is not a regular file");
-              }
+            if (!isHidden(file)) {
+              add(file, attributes, realPaths);
             }
             return FileVisitResult.CONTINUE;
           }
@@ -189,12 +217,59 @@ final class ImportCommand extends ClusterCommand {
             return FileVisitResult.CONTINUE;
           }
         });
-    if (files.isEmpty() && failures.isEmpty()) {
-      throw new CommandException(
-          ExitStatus.USAGE, directory + " is not a directory with " + SUFFIX + " files");
-    }
     files.sort(Comparator.comparing(file -> file.name));
+    skipOtherFormats();
     refuseTwins();
+  }
+
+  private void add(Path file, BasicFileAttributes attributes, Json realPaths) throws IOException {
+    String name = name(file);
+    if (Stream.of(SUFFIX, ".json", ".ipynb").noneMatch(suffix -> endsIn(name, suffix))) {
+      skipped.put(name, "The name does not end in .zpln, .json or .ipynb");
+    } else if (endsIn(name, ".json") && content(file).filter(json -> !isNote(json)).isPresent()) {
+      skipped.put(name, "The file is not the JSON of a note");
+    } else {
+      files.add(new NoteFile(file, realPaths));
+      if (!attributes.isRegularFile()) {
+        failures.put(name, "This is not a regular file");
+      } else if (attributes.size() > MAX_BYTES) {
+        failures.put(name, ClusterActions.TOO_LARGE);
+      }
+    }
+  }
+
+  private static boolean endsIn(String name, String suffix) {
+    return name.toLowerCase(Locale.ROOT).endsWith(suffix);
+  }
+
+  private static boolean isNote(Json json) {
+    return !json.get("paragraphs").isAbsent() || !json.get("cells").isAbsent();
+  }
+
+  /** Empty for a file that cannot be imported. The import reports the reason. */
+  private static Optional<Json> content(Path file) {
+    try {
+      return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES
+          ? Optional.of(Json.parse(Files.readString(file)))
+          : Optional.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** People keep exports next to a note's own file. */
+  private void skipOtherFormats() {
+    Map<String, String> own = new HashMap<>();
+    files.stream()
+        .filter(each -> endsIn(each.name, SUFFIX))
+        .forEach(each -> own.put(each.path, each.name));
+    for (NoteFile each : files) {
+      if (!endsIn(each.name, SUFFIX) && own.containsKey(each.path)) {
+        skipped.put(each.name, own.get(each.path) + " is the file of the note " + each.path);
+        failures.remove(each.name);
+      }
+    }
+    files.removeIf(each -> skipped.containsKey(each.name));
   }
 
   private static void requireUpToDate(Path folder) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -22,6 +23,12 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
  * methods block.
  */
 public final class ClusterActions {
+
+  /** Why a file above the limit is not imported. */
+  public static final String TOO_LARGE =
+      "The file is larger than "
+          + ClusterRest.MAX_FILE_MIB
+          + " MiB. Remove results from the note, or split it";
 
   private final Servers servers;
   private final MemberControl members;
@@ -117,6 +124,9 @@ public final class ClusterActions {
   /** Like {@link #act}, for {@code POST import}. A dry run without a path only checks access. */
   Outcome importNote(byte[] content, String user) throws IOException {
     Import ready = imports.get();
+    if (content.length > ClusterRest.MAX_BODY_BYTES) {
+      throw new IllegalArgumentException(TOO_LARGE);
+    }
     JsonBody body = new JsonBody(content);
     String dryRun = body.text("dryRun", "false");
     if (!dryRun.matches("true|false")) {
@@ -129,6 +139,9 @@ public final class ClusterActions {
     }
     Optional<JsonBody> saved = body.object("backup");
     String text = saved.orElse(body).text("text", "");
+    if (text.length() > (ClusterRest.MAX_FILE_MIB << 20)) {
+      throw new IllegalArgumentException(TOO_LARGE);
+    }
     Optional<Permission> permission = saved.map(each -> permission(each, user));
     return Outcome.done("", ready.run(body.text("id", ""), path, text, permission, dry, user));
   }

@@ -76,7 +76,7 @@ public class ImportCommandTest {
   @Test
   public void badFilesAreListedAndTheOthersAreSent() throws IOException {
     for (String name : List.of("a_A.zpln", "b_A.zpln", "c.zpln", "c_C.zpln", "good_G.zpln")) {
-      write(name, "{}");
+      write(name, "{'id':'" + name.charAt(name.indexOf('.') - 1) + "'}");
     }
     Path latin = Files.write(write("d_D.zpln", ""), new byte[] {(byte) 0xe4});
     Files.createSymbolicLink(latin.resolveSibling("e_E.zpln"), Path.of("missing"));
@@ -91,6 +91,40 @@ public class ImportCommandTest {
             "1 added, 0 updated, 0 unchanged, 6 failed")) {
       assertTrue(out.toString(), out.toString().contains(line));
     }
+  }
+
+  @Test
+  public void namesAreKeptAndOtherFilesAreListed() throws IOException {
+    for (String name :
+        List.of(
+            "UP.ZPLN",
+            "UP.ipynb",
+            "a_b_2A94M5J1Z.zpln",
+            "etl_daily.zpln",
+            "etl_weekly.zpln",
+            "export_20260131.json",
+            "lab.v2.ipynb",
+            "read.me",
+            "sales_report.zpln")) {
+      write(name, "\uFEFF{'paragraphs':[]}\r\n");
+    }
+    write("package.json", "{}");
+    assertEquals(ExitStatus.OK, run(""));
+    assertEquals(
+        " /UP,2A94M5J1Z /a_b, /etl_daily, /etl_weekly, /export_20260131, /lab.v2, /sales_report",
+        String.join(",", sent()));
+    for (String name : List.of("UP.ipynb", "read.me", "package.json")) {
+      assertTrue(out.toString(), out.toString().contains(name + " is skipped: "));
+    }
+  }
+
+  @Test
+  public void aLargeFileIsNotSentButTheNextOneIs() throws IOException {
+    write("large.zpln", " ".repeat((16 << 20) + 1));
+    write("small.zpln", "{}");
+    assertEquals(ExitStatus.PROBLEM, run(""));
+    assertEquals(List.of(" /small"), sent());
+    assertTrue(out.toString(), out.toString().contains("larger than 16 MiB"));
   }
 
   private Json last() {

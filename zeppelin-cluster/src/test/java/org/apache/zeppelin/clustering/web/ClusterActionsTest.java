@@ -56,6 +56,14 @@ public class ClusterActionsTest {
     }
   }
 
+  @Test
+  public void aLargeFileIsRefused() {
+    String fields = "false,'text':'" + "x".repeat((16 << 20) + 1) + "'";
+    assertEquals(
+        ClusterActions.TOO_LARGE,
+        assertThrows(IllegalArgumentException.class, () -> importNote(fields)).getMessage());
+  }
+
   private Object restore(String permissions) throws IOException {
     return importNote("false,'backup':{'text':'T','permissions':" + permissions + "}");
   }

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.jupyter.JupyterUtil;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -108,11 +109,12 @@ public final class FileImport implements ClusterActions.Import {
   public Map<String, String> run(
       String id,
       String path,
-      String text,
+      String file,
       Optional<Permission> permission,
       boolean dryRun,
       String user)
       throws IOException {
+    String text = converted(file);
     Optional<String> atPath = member.noteAt(path);
     String noteId =
         id.isEmpty()
@@ -141,6 +143,22 @@ public final class FileImport implements ClusterActions.Import {
       }
     }
     return Map.of("id", noteId, "result", result);
+  }
+
+  /** Converts a Jupyter notebook as Zeppelin's start page does. Returns other texts unchanged. */
+  static String converted(String text) {
+    try {
+      if (!text.contains("\"cells\"") || !JsonDepth.sane(text) || !json(text).has("cells")) {
+        return text;
+      }
+      JsonObject note = json(new JupyterUtil().getJson(text, "", "%python", "%md"));
+      // They differ in each conversion, so the note would never equal its file.
+      note.getAsJsonArray(PARAGRAPHS).forEach(each -> each.getAsJsonObject().remove("id"));
+      return note.toString();
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException(
+          "The file is not a Jupyter notebook that Zeppelin can convert", e);
+    }
   }
 
   private Note parse(String noteId, String path, String text) {
