@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -28,6 +29,7 @@ import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.jupyter.JupyterUtil;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -70,6 +72,9 @@ public final class FileImport implements ClusterActions.Import {
 
     Optional<String> noteAt(String path);
 
+    /** Adds a note to the tree with these permissions, in one commit. */
+    void add(Note note, AuthenticationInfo user, Permission permission) throws IOException;
+
     /** Updates the schedule, the search index and the open pages from the note in memory. */
     void imported(String noteId, boolean added) throws IOException;
   }
@@ -101,8 +106,15 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   @Override
-  public Map<String, String> run(String id, String path, String text, boolean dryRun, String user)
+  public Map<String, String> run(
+      String id,
+      String path,
+      String file,
+      Optional<Permission> permission,
+      boolean dryRun,
+      String user)
       throws IOException {
+    String text = converted(file);
     Optional<String> atPath = member.noteAt(path);
     String noteId =
         id.isEmpty()
@@ -117,7 +129,7 @@ public final class FileImport implements ClusterActions.Import {
       requireFree(noteId, path, atPath);
       result = "added";
       if (!dryRun) {
-        add(note, user);
+        add(note, user, permission);
       }
     } else if (!present.get().equals(path)) {
       throw new IllegalArgumentException(
@@ -131,6 +143,22 @@ public final class FileImport implements ClusterActions.Import {
       }
     }
     return Map.of("id", noteId, "result", result);
+  }
+
+  /** Converts a Jupyter notebook as Zeppelin's start page does. Returns other texts unchanged. */
+  static String converted(String text) {
+    try {
+      if (!text.contains("\"cells\"") || !JsonDepth.sane(text) || !json(text).has("cells")) {
+        return text;
+      }
+      JsonObject note = json(new JupyterUtil().getJson(text, "", "%python", "%md"));
+      // They differ in each conversion, so the note would never equal its file.
+      note.getAsJsonArray(PARAGRAPHS).forEach(each -> each.getAsJsonObject().remove("id"));
+      return note.toString();
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException(
+          "The file is not a Jupyter notebook that Zeppelin can convert", e);
+    }
   }
 
   private Note parse(String noteId, String path, String text) {
@@ -202,9 +230,13 @@ public final class FileImport implements ClusterActions.Import {
     return content;
   }
 
-  /** The note gets the permissions of any new note of this user, together with its claim. */
-  private void add(Note note, String user) throws IOException {
-    notes.addNote(note, new AuthenticationInfo(user));
+  /** The note gets its permissions together with its claim. */
+  private void add(Note note, String user, Optional<Permission> permission) throws IOException {
+    if (permission.isPresent()) {
+      member.add(note, new AuthenticationInfo(user), permission.get());
+    } else {
+      notes.addNote(note, new AuthenticationInfo(user));
+    }
     notes.saveNote(note, new AuthenticationInfo(user));
     imported(note, user, true);
   }
