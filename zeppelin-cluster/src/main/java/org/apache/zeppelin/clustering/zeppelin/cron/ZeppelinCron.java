@@ -202,10 +202,20 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   /**
    * Records Zeppelin's metric of scheduled jobs, with its spelling of the tags. The id replaces the
-   * name of every note: metrics need no login, and a series stays when its note becomes private.
+   * name of a private note, because metrics need no login.
    */
-  static void measure(String noteId, String result, long nanos) {
-    Metrics.timer("cronjob", "nodeid", noteId, "name", noteId, "result", result)
+  private void measure(String noteId, String result, long nanos) {
+    boolean isPublic =
+        services
+            .metadata()
+            .local()
+            .read(
+                Keys.permission(noteId),
+                entry -> entry.getValue().getPermission().getReaders().isEmpty())
+            .orElse(false);
+    String path = notes.getNotesInfo().getOrDefault(noteId, "unknown");
+    String name = isPublic ? path.substring(path.lastIndexOf('/') + 1) : noteId;
+    Metrics.timer("cronjob", "nodeid", noteId, "name", name, "result", result)
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 
@@ -221,7 +231,8 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         .forEach(
             (noteId, cron) -> {
               if (present(noteId)) {
-                schedules.add(new Schedule(noteId, cron, next(cron, zone.present(), Instant.now())));
+                schedules.add(
+                    new Schedule(noteId, cron, next(cron, zone.present(), Instant.now())));
               }
             });
     return schedules;

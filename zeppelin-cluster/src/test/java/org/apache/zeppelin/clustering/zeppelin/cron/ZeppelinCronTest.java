@@ -3,6 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
@@ -10,9 +16,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TimeZone;
+import java.util.function.Function;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.notebook.NoteManager;
 import org.junit.Test;
 
 /** What a server in Berlin records about firings that do not run. */
@@ -22,11 +38,30 @@ public class ZeppelinCronTest {
   private static final Instant AUTUMN = Instant.parse("2024-10-27T01:00:00Z");
 
   @Test
-  public void theMetricHasTheIdInPlaceOfTheName() {
-    ZeppelinCron.measure("N", "skipped", 0);
+  public void theMetricNamesOnlyPublicNotes() {
+    assertEquals("Layoffs", nameInMetric(Optional.of(List.of())));
+    assertEquals("N", nameInMetric(Optional.of(List.of("ann"))));
+    assertEquals("N", nameInMetric(Optional.empty()));
+  }
+
+  private static String nameInMetric(Optional<List<String>> readers) {
+    Optional<Entry> entry =
+        readers.map(
+            names ->
+                new Entry()
+                    .setValue(EntryValue.permission(new PermissionEntry().setReaders(names))));
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    MetadataView view = services.metadata().local();
+    doAnswer(call -> entry.map(call.<Function<Entry, Object>>getArgument(1)))
+        .when(view)
+        .read(eq(Keys.permission("N")), any());
+    NoteManager notes = mock(NoteManager.class);
+    when(notes.getNotesInfo()).thenReturn(Map.of("N", "/Staff/Layoffs"));
+    new ZeppelinCron(null, services, null, notes, null, null, null, mock(ZeppelinRuns.class))
+        .skipped("N", 0);
     Timer timer = Metrics.globalRegistry.get("cronjob").tag("nodeid", "N").timer();
     Metrics.globalRegistry.remove(timer);
-    assertEquals("N", timer.getId().getTag("name"));
+    return timer.getId().getTag("name");
   }
 
   @Test
