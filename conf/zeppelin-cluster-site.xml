@@ -376,6 +376,12 @@
       limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.import.max.bytes</name>
+    <value>33554432</value>
+    <description>Size of the largest file that the command "import" accepts. The server holds
+      several copies of the file in memory, so raise the heap with this limit.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.page.failover</name>
     <value>true</value>
     <description>Whether a script in Zeppelin's pages keeps typed text and moves the page to another

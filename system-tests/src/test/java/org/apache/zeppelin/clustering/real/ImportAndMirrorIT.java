@@ -83,8 +83,10 @@ public class ImportAndMirrorIT {
             "zeppelin.cluster.mirror.interval.ms=500")) {
       options.addAll(List.of("--set", setting));
     }
+    // Zeppelin 0.10.0 needs this to convert Jupyter notebooks on Java 17.
+    String opens = " --add-opens=java.base/java.lang=ALL-UNNAMED ";
     Map<String, String> jvm =
-        Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " " + host.trust());
+        Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + opens + host.trust());
     cluster = RealCluster.up(servers, 2, jvm, options.toArray(new String[0]));
     git("init", "--bare", "-b", "zeppelin-cluster");
     ann = cluster.asSoonAsPossible(2, "ann", "spring");
@@ -218,6 +220,53 @@ public class ImportAndMirrorIT {
     awaitText(() -> git("show", "HEAD:plan_" + plan + ".zpln"), "echo edited");
     assertHas(git("show", "HEAD:plan_" + plan + ".zpln"), "echo again");
     assertHas(git("log", "--format=%an: %s", "--grep", plan), "ann: Import\nZeppelin: Before");
+  }
+
+  @Test
+  public void removedNoteComesBackFromABackupWithItsPermissions() throws Exception {
+    String id = bob.note(2, "salary", "%sample echo salary");
+    JsonElement permissions = bob.get(1, "/notebook/" + id + "/permissions");
+    Path backup = FOLDER.newFolder().toPath().resolve("backup");
+    ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
+    bob.delete(2, "/notebook/" + id);
+    // The permissions are deleted a moment later.
+    Map<String, String> dryRun =
+        Map.of("id", id, "path", "/salary", "text", note(id, ""), "dryRun", "true");
+    awaitText(() -> ann.post(1, "/cluster/import", dryRun), "added");
+    Path copy = FOLDER.newFolder().toPath();
+    for (String file :
+        List.of(
+            "notebook/salary_" + id + ".zpln",
+            "notebook/.note-paths.json",
+            "conf/notebook-authorization.json")) {
+      Files.createDirectories(copy.resolve(file).getParent());
+      Files.copy(backup.resolve(file), copy.resolve(file));
+    }
+
+    assertHas(importFrom(copy.resolve("notebook"), 1), "1 added, 0 updated, 0 unchanged, 0 failed");
+
+    assertHas(bob.get(2, "/notebook/" + id), "echo salary");
+    assertEquals(permissions, bob.get(2, "/notebook/" + id + "/permissions"));
+  }
+
+  @Test
+  public void jupyterNotebookIsImportedOnceUnderItsName() throws Exception {
+    Path files = FOLDER.newFolder().toPath();
+    String json =
+        "{'nbformat':4,'nbformat_minor':5,'metadata':{},'cells':[{'cell_type':'code',"
+            + "'metadata':{},'outputs':[],'source':['print(42)']}]}";
+    Files.writeString(files.resolve("lab_report.ipynb"), json.replace('\'', '"'));
+
+    assertHas(importFrom(files, 1), "1 added, 0 updated, 0 unchanged, 0 failed");
+    assertHas(importFrom(files, 2), "0 added, 0 updated, 1 unchanged, 0 failed");
+    String text = Files.readString(files.resolve("lab_report.ipynb"));
+    JsonElement same = ann.post(2, "/cluster/import", Map.of("path", "/lab_report", "text", text));
+    assertHas(same, "unchanged");
+    assertHas(
+        ann.get(2, "/notebook/" + same.getAsJsonObject().get("id").getAsString()),
+        "%python\\nprint(42)");
+    assertHas(send(ann, 1, "/damaged", "{\"cells\":7}").body(), "not a Jupyter notebook");
+    assertHas(send(ann, 1, "/cells", note("A", "cells")).body(), "added");
   }
 
   @Test

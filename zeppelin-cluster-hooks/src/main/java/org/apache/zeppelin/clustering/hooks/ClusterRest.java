@@ -8,14 +8,11 @@ import java.util.Set;
 /** Handles REST calls for the cluster, independently of the JAX-RS version. */
 public interface ClusterRest {
 
-  /** The limit for the file of an imported note, in MiB. A server holds several copies of it. */
-  int MAX_FILE_MIB = 16;
-
   /**
-   * The limit for a body that is sent to {@code /api/cluster/...}; a longer one is cut one byte
-   * later. Escapes can triple the size of a file.
+   * The limit for a body that is sent to {@code /api/cluster/...}. A longer one is cut one byte
+   * later.
    */
-  int MAX_BODY_BYTES = (3 * MAX_FILE_MIB + 1) << 20;
+  int maxBodyBytes();
 
   /**
    * Answers a call to {@code /api/cluster/...}.

@@ -118,7 +118,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     String path = request.getUriInfo().getPath();
     String relative = path.startsWith("/") ? path.substring(1) : path;
     if (relative.startsWith(PREFIX)) {
-      limitBody(request);
+      limitBody(request, cluster.rest().maxBodyBytes());
     }
     String query = request.getUriInfo().getRequestUri().getRawQuery();
     if (cluster.caller() == null) {
@@ -167,9 +167,9 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     }
   }
 
-  private static void limitBody(ContainerRequestContext request) throws IOException {
-    byte[] body = request.getEntityStream().readNBytes(ClusterRest.MAX_BODY_BYTES + 1);
-    if (body.length > ClusterRest.MAX_BODY_BYTES) {
+  private static void limitBody(ContainerRequestContext request, int maxBytes) throws IOException {
+    byte[] body = request.getEntityStream().readNBytes(maxBytes + 1);
+    if (body.length > maxBytes) {
       // A client that is still sending would not receive the refusal.
       request.getEntityStream().transferTo(OutputStream.nullOutputStream());
     }

@@ -25,7 +25,6 @@ import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
-import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.web.ClusterActions;
@@ -41,14 +40,14 @@ import picocli.CommandLine.Parameters;
       "Adds or updates notes from the .zpln, .json and .ipynb files in a directory, unless the"
           + " servers share a storage. The former text of a note stays as a revision.",
       "The file team/Plan_2A94M5J1Z.zpln is the note /team/Plan with the id 2A94M5J1Z. A file"
-          + " without an id in its name is the note with its path. A file can have up to "
-          + ClusterRest.MAX_FILE_MIB
-          + " MiB."
+          + " without an id in its name is the note with its path."
     })
 final class ImportCommand extends ClusterCommand {
 
   private static final String SUFFIX = ".zpln";
-  private static final long MAX_BYTES = (long) ClusterRest.MAX_FILE_MIB << 20;
+
+  /** A larger file is not read to find its id. */
+  private static final long INSPECTED_BYTES = 64 << 20;
 
   /** The ids that Zeppelin and this command generate. */
   private static final Pattern GENERATED_ID =
@@ -126,9 +125,13 @@ final class ImportCommand extends ClusterCommand {
           "Cannot import a backup: the server has an earlier release, which could make private"
               + " notes public. Complete the upgrade");
     }
+    long maxBytes = server.get("maxBytes").number();
     Map<String, Integer> results = new HashMap<>();
     for (int i = 0; i < files.size(); i++) {
       NoteFile each = files.get(i);
+      if (maxBytes > 0 && each.file.toFile().length() > maxBytes) {
+        failures.put(each.name, ClusterActions.tooLarge(maxBytes));
+      }
       String result = failures.containsKey(each.name) ? "failed" : send(client, each);
       results.merge(result, 1, Integer::sum);
       err().println(Words.printable((i + 1) + "/" + files.size() + " " + result + " " + each.name));
@@ -232,8 +235,6 @@ final class ImportCommand extends ClusterCommand {
       files.add(new NoteFile(file, realPaths));
       if (!attributes.isRegularFile()) {
         failures.put(name, "This is not a regular file");
-      } else if (attributes.size() > MAX_BYTES) {
-        failures.put(name, ClusterActions.TOO_LARGE);
       }
     }
   }
@@ -249,7 +250,7 @@ final class ImportCommand extends ClusterCommand {
   /** Empty for a file that cannot be imported. The import reports the reason. */
   private static Optional<Json> content(Path file) {
     try {
-      return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES
+      return Files.isRegularFile(file) && Files.size(file) <= INSPECTED_BYTES
           ? Optional.of(Json.parse(Files.readString(file)))
           : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {

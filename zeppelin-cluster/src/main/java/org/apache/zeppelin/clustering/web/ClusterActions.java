@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -24,12 +23,6 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
  */
 public final class ClusterActions {
 
-  /** Why a file above the limit is not imported. */
-  public static final String TOO_LARGE =
-      "The file is larger than "
-          + ClusterRest.MAX_FILE_MIB
-          + " MiB. Remove results from the note, or split it";
-
   private final Servers servers;
   private final MemberControl members;
   private final ToIntFunction<String> endLogins;
@@ -37,6 +30,7 @@ public final class ClusterActions {
   private final Supplier<Import> imports;
   private final ProcessActions processes;
   private final Notices notices;
+  private final int maxFileBytes;
 
   /** Writes all notes to a directory on this server. */
   @FunctionalInterface
@@ -76,7 +70,8 @@ public final class ClusterActions {
       Backup backup,
       Supplier<Import> imports,
       ProcessActions processes,
-      Notices notices) {
+      Notices notices,
+      int maxFileBytes) {
     this.endLogins = endLogins;
     this.servers = servers;
     this.members = members;
@@ -84,6 +79,19 @@ public final class ClusterActions {
     this.imports = imports;
     this.processes = processes;
     this.notices = notices;
+    this.maxFileBytes = maxFileBytes;
+  }
+
+  /** Why a file above the limit is not imported. */
+  public static String tooLarge(long maxBytes) {
+    return "The file is larger than "
+        + maxBytes
+        + " bytes. Remove results from the note, or raise zeppelin.cluster.import.max.bytes";
+  }
+
+  /** Escapes can triple the size of an imported file. */
+  int maxBodyBytes() {
+    return (int) Math.min(3L * maxFileBytes + (1 << 20), 1 << 30);
   }
 
   /**
@@ -124,8 +132,8 @@ public final class ClusterActions {
   /** Like {@link #act}, for {@code POST import}. A dry run without a path only checks access. */
   Outcome importNote(byte[] content, String user) throws IOException {
     Import ready = imports.get();
-    if (content.length > ClusterRest.MAX_BODY_BYTES) {
-      throw new IllegalArgumentException(TOO_LARGE);
+    if (content.length > maxBodyBytes()) {
+      throw new IllegalArgumentException(tooLarge(maxFileBytes));
     }
     JsonBody body = new JsonBody(content);
     String dryRun = body.text("dryRun", "false");
@@ -135,12 +143,12 @@ public final class ClusterActions {
     boolean dry = Boolean.parseBoolean(dryRun);
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
-      return Outcome.done("", Map.of("backup", true));
+      return Outcome.done("", Map.of("backup", true, "maxBytes", maxFileBytes));
     }
     Optional<JsonBody> saved = body.object("backup");
     String text = saved.orElse(body).text("text", "");
-    if (text.length() > (ClusterRest.MAX_FILE_MIB << 20)) {
-      throw new IllegalArgumentException(TOO_LARGE);
+    if (text.length() > maxFileBytes) {
+      throw new IllegalArgumentException(tooLarge(maxFileBytes));
     }
     Optional<Permission> permission = saved.map(each -> permission(each, user));
     return Outcome.done("", ready.run(body.text("id", ""), path, text, permission, dry, user));

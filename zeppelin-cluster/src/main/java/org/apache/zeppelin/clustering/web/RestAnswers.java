@@ -51,6 +51,11 @@ public final class RestAnswers {
     this.warning = warning;
   }
 
+  /** The size of the largest valid request. */
+  public int maxBodyBytes() {
+    return actions.maxBodyBytes();
+  }
+
   /**
    * @param method the HTTP method
    * @param path the decoded path after {@code cluster/}

@@ -141,7 +141,8 @@ final class Gateways implements AutoCloseable {
                         former -> joined.await().interpreters().next().start(former),
                         () -> joined.await().interpreters().idle(),
                         RESTART_WAIT_MILLIS),
-                    notices),
+                    notices,
+                    services.settings().importBytes()),
                 new LogRequests(
                     serverId, services.metadata(), peers, services.service().calls(), callMillis),
                 new StatusApi(

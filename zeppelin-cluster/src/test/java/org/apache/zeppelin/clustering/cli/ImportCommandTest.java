@@ -31,7 +31,9 @@ public class ImportCommandTest {
 
   @Before
   public void start() throws IOException {
-    server = new FakeServer().on("POST import", "{\"result\":\"added\",\"backup\":true}");
+    server =
+        new FakeServer()
+            .on("POST import", "{\"result\":\"added\",\"backup\":true,\"maxBytes\":1000}");
   }
 
   @After
@@ -120,11 +122,11 @@ public class ImportCommandTest {
 
   @Test
   public void aLargeFileIsNotSentButTheNextOneIs() throws IOException {
-    write("large.zpln", " ".repeat((16 << 20) + 1));
+    write("large.zpln", " ".repeat(1001));
     write("small.zpln", "{}");
     assertEquals(ExitStatus.PROBLEM, run(""));
     assertEquals(List.of(" /small"), sent());
-    assertTrue(out.toString(), out.toString().contains("larger than 16 MiB"));
+    assertTrue(out.toString(), out.toString().contains("larger than 1000 bytes"));
   }
 
   private Json last() {

@@ -32,7 +32,8 @@ public class ClusterActionsTest {
               (id, path, text, permission, dryRun, user) ->
                   Map.of("result", permission.map(each -> text + each).orElse("dry=" + dryRun)),
           mock(ProcessActions.class),
-          mock(Notices.class));
+          mock(Notices.class),
+          100);
 
   @Test
   public void aMisspelledDryRunImportsNothing() throws IOException {
@@ -58,9 +59,9 @@ public class ClusterActionsTest {
 
   @Test
   public void aLargeFileIsRefused() {
-    String fields = "false,'text':'" + "x".repeat((16 << 20) + 1) + "'";
+    String fields = "false,'text':'" + "x".repeat(101) + "'";
     assertEquals(
-        ClusterActions.TOO_LARGE,
+        ClusterActions.tooLarge(100),
         assertThrows(IllegalArgumentException.class, () -> importNote(fields)).getMessage());
   }
 

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.words.Words;
-import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheEditor;
 import org.eclipse.jgit.dircache.DirCacheEntry;
@@ -500,8 +499,8 @@ public final class MirrorBranch {
   }
 
   /**
-   * Adds the messages of ssh to a failure, and removes the password, which the
-   * answer of a remote can repeat.
+   * Adds the messages of ssh to a failure, and removes the password, which the answer of a remote
+   * can repeat.
    *
    * @param failure empty if there was none
    */

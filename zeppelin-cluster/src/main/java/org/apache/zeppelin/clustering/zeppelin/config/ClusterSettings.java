@@ -94,6 +94,7 @@ public final class ClusterSettings {
   private final LoginSettings logins;
   private final long cronWaitMillis;
   private final int cronRuns;
+  private final int importBytes;
   private final int runsKept;
   private final int runParameterBytes;
   private final long drainWaitMillis;
@@ -174,6 +175,7 @@ public final class ClusterSettings {
             reader.whole("zeppelin.cluster.login.begun.max", 1_000, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.cronRuns = reader.whole("zeppelin.cluster.cron.runs.max", 10, 1);
+    this.importBytes = reader.whole("zeppelin.cluster.import.max.bytes", 32 << 20, 1);
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
@@ -434,6 +436,11 @@ public final class ClusterSettings {
   /** How many scheduled runs this server executes at a time. */
   public int cronRuns() {
     return cronRuns;
+  }
+
+  /** The size of the largest file that the command "import" may send. */
+  public int importBytes() {
+    return importBytes;
   }
 
   /** How many ended runs of each note are kept. */

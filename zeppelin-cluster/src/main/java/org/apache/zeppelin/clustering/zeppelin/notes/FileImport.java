@@ -146,7 +146,7 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   /** Converts a Jupyter notebook as Zeppelin's start page does. Returns other texts unchanged. */
-  static String converted(String text) {
+  private static String converted(String text) {
     try {
       if (!text.contains("\"cells\"") || !JsonDepth.sane(text) || !json(text).has("cells")) {
         return text;

@@ -117,6 +117,11 @@ public final class RestGateway implements ClusterRest {
   }
 
   @Override
+  public int maxBodyBytes() {
+    return answers.maxBodyBytes();
+  }
+
+  @Override
   public void begins(String method, String path) {
     if (NoteRequests.addsNote(method, path)) {
       // Waits until this server has joined, as adding the note would.
