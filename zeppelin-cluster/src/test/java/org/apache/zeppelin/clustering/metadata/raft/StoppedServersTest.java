@@ -121,10 +121,6 @@ public class StoppedServersTest {
             .startAll()) {
       RaftMetadata survivor = cluster.follower();
       commit(survivor, put("note/a", "before"));
-      // A server that has not received its first entry would not vote after its restart.
-      for (RaftMetadata server : cluster.all()) {
-        assertEquals("before", owner(server, "note/a"));
-      }
       List<String> others = new ArrayList<>(cluster.sorted());
       others.remove(survivor.serverId());
       others.forEach(cluster::stop);

@@ -99,6 +99,16 @@ final class TestCluster implements AutoCloseable {
 
   TestCluster startAll() {
     DaemonThreads.forEach("start", ids, this::start);
+    // A server without a log does not vote, so the cluster survives no failure until then.
+    try {
+      for (RaftMetadata server : all()) {
+        Await.until(
+            "each server has the log",
+            () -> server.get("note/any").handle((entry, failure) -> failure == null).get());
+      }
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
     return this;
   }
 
