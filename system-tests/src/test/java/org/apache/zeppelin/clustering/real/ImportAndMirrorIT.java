@@ -254,17 +254,23 @@ public class ImportAndMirrorIT {
     Path files = FOLDER.newFolder().toPath();
     String json =
         "{'nbformat':4,'nbformat_minor':5,'metadata':{},'cells':[{'cell_type':'code',"
-            + "'metadata':{},'outputs':[],'source':['print(42)']}]}";
+            + "'metadata':{},'outputs':[{'output_type':'stream','name':'stdout','text':['42']}],"
+            + "'source':['print(42)']},{'cell_type':'markdown','source':['# Plan']}]}";
     Files.writeString(files.resolve("lab_report.ipynb"), json.replace('\'', '"'));
 
     assertHas(importFrom(files, 1), "1 added, 0 updated, 0 unchanged, 0 failed");
     assertHas(importFrom(files, 2), "0 added, 0 updated, 1 unchanged, 0 failed");
-    String text = Files.readString(files.resolve("lab_report.ipynb"));
+    String text = "\uFEFF" + Files.readString(files.resolve("lab_report.ipynb"));
     JsonElement same = ann.post(2, "/cluster/import", Map.of("path", "/lab_report", "text", text));
     assertHas(same, "unchanged");
-    assertHas(
-        ann.get(2, "/notebook/" + same.getAsJsonObject().get("id").getAsString()),
-        "%python\\nprint(42)");
+    String id = same.getAsJsonObject().get("id").getAsString();
+    List<String> paragraphs = ann.paragraphIds(2, id);
+    assertEquals(2, paragraphs.stream().distinct().count());
+    JsonObject code = ann.paragraphOf(2, id, paragraphs.get(0));
+    assertEquals("%python\nprint(42)", code.get("text").getAsString().trim());
+    assertHas(code.get("results"), "42");
+    assertEquals(
+        "%md\n# Plan", ann.paragraphOf(2, id, paragraphs.get(1)).get("text").getAsString().trim());
     assertHas(send(ann, 1, "/damaged", "{\"cells\":7}").body(), "not a Jupyter notebook");
     assertHas(send(ann, 1, "/cells", note("A", "cells")).body(), "added");
   }
