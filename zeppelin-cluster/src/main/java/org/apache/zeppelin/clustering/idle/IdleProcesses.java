@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -78,6 +79,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private final long loadMillis;
   private final LongSupplier nanoTicker;
   private final IdleRecords records;
+  private final ProcessEnds ends;
   private final RunGate gate = new RunGate(HOLD_MILLIS);
   private final IdleMetrics metrics = new IdleMetrics();
   private final Map<ProcessRef, Watched> watched = new HashMap<>();
@@ -158,6 +160,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     this.loadMillis = heartbeats.loadWindowMillis() + reportMillis;
     this.nanoTicker = nanoTicker;
     this.records = new IdleRecords(metadata);
+    this.ends = new ProcessEnds(metadata);
     this.staleLoadMillis = now();
   }
 
@@ -219,7 +222,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     watched.keySet().retainAll(uses.keySet());
     watched.values().stream()
         .filter(it -> !it.warm && local.hasVariables(it.process()))
-        .forEach(it -> records.rememberUsers(it.entry, usageHere(it.ref, false)));
+        .forEach(it -> ends.rememberUsers(it.entry, usageHere(it.ref, false)));
     // An idle process needs no request to the leader: each further run changes its uses.
     boolean allIdle = watched.values().stream().allMatch(it -> it.clock.isIdle());
     Predicate<String> running = allIdle ? any -> false : running();
@@ -406,15 +409,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   }
 
   private List<Command> record(Watched it, String why, ProcessUsage usage) {
-    String text =
-        "Interpreter "
-            + it.process().getSettingName()
-            + " has started afresh, without its earlier variables. Its process was stopped "
-            + why
-            + ".";
-    String group = it.ref.getInterpreterGroupId();
     return it.limit.variables
-        ? records.stopped(group, new IdleRecords.Message(it.entry, text, usage))
+        ? ends.record(it.entry, "it was stopped " + why, System.currentTimeMillis(), usage)
         : List.of();
   }
 
@@ -446,7 +442,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     }
     servers.session().ifPresent(session -> records.withdrawExcept(warned, session));
     if (metadata.status().leading()) {
-      records.forgetUsersOfEnded();
+      ends.forgetUsersOfEnded();
     }
   }
 
@@ -528,7 +524,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     ProcessRuns runs = cluster.runs().ofProcesses();
     ProcessUsage usage =
         new ProcessUsage(inUse, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
-    records.addUsers(process, usage);
+    ends.addUsers(process, usage);
     return usage;
   }
 

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.idle.IdleProcesses;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -74,6 +75,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final InterpreterCloser closer;
   private final NextProcess next;
   private final ProcessLogs logs;
+  private final ProcessEnds ends;
   private final PlainProcesses plain;
   private final IdleProcesses idle;
 
@@ -173,6 +175,7 @@ final class MemberInterpreters implements AutoCloseable {
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
+    this.ends = new ProcessEnds(services.metadata());
     this.logs = new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()));
     Peers peers = new Peers(services.metadata(), services.clients());
     LocalIdle local = new ZeppelinIdle(manager, groups, processes);
@@ -284,6 +287,10 @@ final class MemberInterpreters implements AutoCloseable {
   }
 
   /** Finds the log files of processes on this machine. */
+  ProcessEnds ends() {
+    return ends;
+  }
+
   ProcessLogs logs() {
     return logs;
   }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.idle.IdleRecords;
 import org.apache.zeppelin.clustering.idle.RunGate;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
@@ -337,10 +337,10 @@ final class ParagraphRuns implements ClusterRuns {
   private void addReasonOfNewProcess(InterpreterResult result) {
     Optional<Note> note = paragraph.note();
     if (note.isPresent() && result.code() != InterpreterResult.Code.KEEP_PREVIOUS_RESULT) {
-      IdleRecords records = member.get().interpreters().idle().records();
+      ProcessEnds ends = member.get().interpreters().ends();
       paragraph
           .process()
-          .flatMap(process -> records.takeReason(process.ref(), note.get().getId()))
+          .flatMap(process -> ends.takeReason(process.ref(), note.get().getId()))
           .ifPresent(reason -> result.add(InterpreterResult.Type.TEXT, reason));
     }
   }

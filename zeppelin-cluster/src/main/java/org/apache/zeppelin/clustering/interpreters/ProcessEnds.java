@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import com.google.common.base.Ascii;
+import com.google.gson.Gson;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells users when and why a process has ended with their variables. Thread-safe; all state is in
+ * the metadata. Only {@link #takeReason} blocks.
+ *
+ * <p>The record of an end stays until all its notes have been told. The users of a running process
+ * are recorded too, because it can outlive all servers.
+ */
+public final class ProcessEnds {
+
+  static final int MOST_ENDS = 1_000;
+  static final int MOST_NAMES = 500;
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ProcessEnds.class);
+  private static final String ENDED = Keys.LOCK_PREFIX + "idle-stop/";
+  private static final String USERS = Keys.LOCK_PREFIX + "idle-users/";
+  private static final Gson GSON = new Gson();
+
+  // A record that the log refuses would also prevent the deletion of the process entry.
+  private static final int MOST_REASON_CHARS = 1_000;
+  private static final int MOST_GROUP_BYTES = Keys.MAX_KEY_BYTES - 32;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ENGLISH);
+
+  /** The classes of Zeppelin's interpreters that keep no variables between paragraphs. */
+  private static final Pattern NO_VARIABLES =
+      Pattern.compile(
+          "org\\.apache\\.zeppelin\\.(alluxio|angular|bigquery|elasticsearch|file|flink\\.cmd"
+              + "|graph\\.neo4j|influxdb|java|jdbc|markdown|mongodb|shell|spark\\.submit|sparql)"
+              + "\\.\\w+");
+
+  private final Metadata metadata;
+
+  /** The fields are written as JSON. */
+  private static final class Stored {
+    private long epoch;
+    private String text = "";
+    private Set<String> noteIds;
+    private Set<String> users = Set.of();
+    private boolean told;
+  }
+
+  public ProcessEnds(Metadata metadata) {
+    this.metadata = metadata;
+  }
+
+  /**
+   * Returns the unconditional commands to commit with the deletion of the entry; none if nobody has
+   * lost variables. They delete the oldest records if there are too many.
+   *
+   * @param process the last entry of a process that is not warm and unused
+   * @param reason a clause such as "it was restarted"
+   * @param wallMillis time of the end; shown in the time zone of this server
+   * @param usage the notes and users that the caller has seen; is not changed
+   */
+  public List<Command> record(Entry process, String reason, long wallMillis, ProcessUsage usage) {
+    MetadataView view = metadata.local();
+    ProcessEntry ended = process.getValue().getProcess();
+    String group = ended.getInterpreterGroupId();
+    Optional<Stored> earlier = view.get(ENDED + group).map(ProcessEnds::read);
+    if (!losesVariables(ended)
+        || !hasNextProcess(view, ended)
+        || group.getBytes(StandardCharsets.UTF_8).length > MOST_GROUP_BYTES
+        || earlier.filter(end -> end.epoch >= process.getEpoch()).isPresent()) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>(List.of(ended.getNoteId()));
+    notes.addAll(usage.getNoteIds());
+    usersOf(group, process.getEpoch()).ifPresent(known -> notes.addAll(known.noteIds));
+    earlier.ifPresent(untold -> notes.addAll(untold.noteIds));
+    String text =
+        String.format(
+            "Interpreter %s has started afresh, without its earlier variables. Its process ended at"
+                + " %s: %s.",
+            ended.getSettingName(),
+            TIME.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault())),
+            Ascii.truncate(Words.printable(reason), MOST_REASON_CHARS, ".."));
+
+    List<Command> commands = new ArrayList<>();
+    view.versions(ENDED).entrySet().stream()
+        .filter(other -> !other.getKey().equals(group))
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .skip(MOST_ENDS - 1)
+        .forEach(old -> commands.add(EntryCommands.remove(ENDED + old.getKey())));
+    Stored end = new Stored();
+    end.epoch = process.getEpoch();
+    end.text = text;
+    end.noteIds = first(notes);
+    commands.add(Command.put(new PutCommand(ENDED + group, value(end))));
+    return commands;
+  }
+
+  /** A process that an administrator has started outlives its entry. */
+  private static boolean losesVariables(ProcessEntry process) {
+    return !process.isExisting()
+        && process.isSetSessions()
+        && !process.getSessions().values().stream()
+            .flatMap(Set::stream)
+            .allMatch(NO_VARIABLES.asMatchPredicate());
+  }
+
+  /** False for the group of an isolated or scheduled run, a client session, or a removed note. */
+  private static boolean hasNextProcess(MetadataView view, ProcessEntry process) {
+    String group = process.getInterpreterGroupId();
+    return !group.matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+)")
+        && (!group.endsWith("-" + process.getNoteId()) || exists(view, process.getNoteId()));
+  }
+
+  private static boolean exists(MetadataView view, String noteId) {
+    return view.version(Keys.permission(noteId)) != 0;
+  }
+
+  /**
+   * Returns why the process has none of the earlier variables: for its first run, and for the first
+   * run of each other note that had used the former process. Blocks only in these cases.
+   */
+  public Optional<String> takeReason(ProcessRef process, String noteId) {
+    MetadataView view = metadata.local();
+    String key = ENDED + process.getInterpreterGroupId();
+    AtomicReference<String> reason = new AtomicReference<>();
+    try {
+      metadata.update(
+          view.get(key),
+          present -> {
+            reason.set(null);
+            Stored end = present.map(ProcessEnds::read).orElse(null);
+            if (end == null || end.epoch >= process.getEpoch()) {
+              return List.of();
+            }
+            // Any note can need the variables of another one, unless that was removed.
+            if (!end.noteIds.remove(noteId)
+                && (end.told || end.noteIds.stream().noneMatch(id -> exists(view, id)))) {
+              return List.of();
+            }
+            end.told = true;
+            reason.set(end.text);
+            long version = present.get().getVersion();
+            return List.of(
+                end.noteIds.isEmpty()
+                    ? EntryCommands.remove(key, version)
+                    : EntryCommands.set(key, version, value(end)));
+          });
+    } catch (MetadataException e) {
+      LOGGER.info("Reason of a new process not recorded as told process={}", process, e);
+    }
+    return Optional.ofNullable(reason.get());
+  }
+
+  /** Adds the notes and users that are recorded for the process. */
+  public void addUsers(ProcessRef process, ProcessUsage usage) {
+    usersOf(process.getInterpreterGroupId(), process.getEpoch())
+        .ifPresent(
+            known -> {
+              usage.getNoteIds().addAll(known.noteIds);
+              usage.getUserNames().addAll(known.users);
+            });
+  }
+
+  private Optional<Stored> usersOf(String group, long epoch) {
+    return metadata
+        .local()
+        .get(USERS + group)
+        .map(ProcessEnds::read)
+        .filter(known -> known.epoch == epoch);
+  }
+
+  /** Adds notes and users to those that are recorded for the process. Commits only a change. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
+  public void rememberUsers(Entry process, ProcessUsage usage) {
+    String group = process.getValue().getProcess().getInterpreterGroupId();
+    ProcessUsage both = usage.deepCopy();
+    addUsers(new ProcessRef(group, process.getEpoch()), both);
+    Stored all = new Stored();
+    all.epoch = process.getEpoch();
+    all.noteIds = limited(both.getNoteIds());
+    all.users = limited(both.getUserNames());
+    if (!all.noteIds.isEmpty()
+        && usersOf(group, process.getEpoch())
+            .filter(known -> known.noteIds.equals(all.noteIds) && known.users.equals(all.users))
+            .isEmpty()) {
+      metadata.commit(List.of(Command.put(new PutCommand(USERS + group, value(all)))));
+    }
+  }
+
+  /** Deletes the recorded users of the groups that have no process. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
+  public void forgetUsersOfEnded() {
+    MetadataView view = metadata.local();
+    view.versions(USERS)
+        .forEach(
+            (group, version) -> {
+              if (view.version(Keys.process(group)) == 0) {
+                metadata.commit(List.of(EntryCommands.remove(USERS + group, version)));
+              }
+            });
+  }
+
+  /** As many of the notes or users as a record may have; always the same ones. */
+  public static Set<String> limited(Set<String> names) {
+    return first(new TreeSet<>(names));
+  }
+
+  private static Set<String> first(Collection<String> names) {
+    return names.stream()
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .limit(MOST_NAMES)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static EntryValue value(Stored stored) {
+    return EntryValue.lock(new LockEntry(GSON.toJson(stored), ""));
+  }
+
+  private static Stored read(Entry entry) {
+    return GSON.fromJson(entry.getValue().getLock().getOwner(), Stored.class);
+  }
+}
