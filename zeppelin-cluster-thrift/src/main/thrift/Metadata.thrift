@@ -281,6 +281,72 @@ struct StoreEntry {
   4: optional map<string, i32> toImport
 }
 
+/**
+ * Marks a process that was started ahead of need, and that nobody has used. Key
+ * `warm/<interpreterGroupId>`, with the epoch of the process.
+ */
+struct WarmEntry {
+  /** Time from the last wish for the process until its expected use. */
+  1: required i64 keepMillis,
+  /** The mark is void if the process has another manager. */
+  2: required string managerSession
+}
+
+/** A warm-up occupies a machine. Key `warm-up/<host>`, tied to the session of the warming server. */
+struct WarmUpEntry {
+  /** The group whose process may receive warm-up code; empty afterwards. */
+  1: required string interpreterGroupId
+}
+
+/** A server accepts warm processes. Key `warm-offer/<serverId>`, tied to its session. */
+struct WarmOfferEntry {
+}
+
+struct UsedInterpreter {
+  1: required string settingId,
+  2: required string className,
+  /** Empty if the setting has the same session for all notes. */
+  3: required string noteId
+}
+
+/** The interpreters that a user has used lately, the newest first. Key `last-used/<user>`. */
+struct LastUsedEntry {
+  1: required list<UsedInterpreter> interpreters
+}
+
+/**
+ * Warns that an idle process will be stopped. Key `idle-notice/<interpreterGroupId>`, tied to the
+ * session of its manager.
+ */
+struct IdleNoticeEntry {
+  /** Of the process. */
+  1: required i64 epoch,
+  2: required string text,
+  /** The user for whom the process was started. */
+  3: required string firstUser,
+  4: required set<string> noteIds,
+  5: required set<string> userNames
+}
+
+/** When and why the last process of a group has ended. Key `process-end/<interpreterGroupId>`. */
+struct ProcessEndEntry {
+  /** Of the process. */
+  1: required i64 epoch,
+  2: required string text,
+  /** The notes that have lost variables, and have had no result with the text. */
+  3: required set<string> noteIds,
+  /** True once any note has had the text. */
+  4: required bool told
+}
+
+/** The notes and users of a running process. Key `process-users/<interpreterGroupId>`. */
+struct ProcessUsersEntry {
+  /** Of the process. */
+  1: required i64 epoch,
+  2: required set<string> noteIds,
+  3: required set<string> userNames
+}
+
 /** Exactly one field is set; the key's prefix says which. */
 union EntryValue {
   1: ServerEntry server,
@@ -299,6 +365,13 @@ union EntryValue {
   14: StoreEntry store,
   15: PathEntry path,
   16: FileEntry file,
+  17: WarmEntry warm,
+  18: WarmUpEntry warmUp,
+  19: WarmOfferEntry warmOffer,
+  20: LastUsedEntry lastUsed,
+  21: IdleNoticeEntry idleNotice,
+  22: ProcessEndEntry processEnd,
+  23: ProcessUsersEntry processUsers,
   30: ConfEntry conf
 }
 

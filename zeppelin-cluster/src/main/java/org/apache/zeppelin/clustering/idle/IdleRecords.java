@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.idle;
 
-import com.google.gson.Gson;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -18,45 +17,42 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What users are told before the stop of an idle process. Thread-safe.
  *
- * <p>The entries lock nothing: their first text is JSON, as for runs. A notice ends with the
- * session of the manager.
+ * <p>A notice ends with the session of the manager.
  */
 public final class IdleRecords {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(IdleRecords.class);
-  private static final String NOTICE = Keys.LOCK_PREFIX + "idle-notice/";
-  private static final Gson GSON = new Gson();
+  private static final String NOTICE = Keys.IDLE_NOTICE_PREFIX;
 
   private final Metadata metadata;
 
-  /** The fields are written as JSON. */
+  /** A notice with its recipients. Immutable. */
   public static final class Message {
-    private final long epoch;
-    private final String text;
-    private final String firstUser;
-    private final Set<String> noteIds;
-    private final Set<String> users;
+    private final IdleNoticeEntry notice;
 
     Message(Entry process, String text, ProcessUsage usage) {
-      this.epoch = process.getEpoch();
-      this.text = text;
-      this.firstUser = process.getValue().getProcess().getUserName();
-      this.noteIds = ProcessEnds.limited(usage.getNoteIds());
-      this.users = ProcessEnds.limited(usage.getUserNames());
+      this(
+          new IdleNoticeEntry(
+              process.getEpoch(),
+              text,
+              process.getValue().getProcess().getUserName(),
+              ProcessEnds.limited(usage.getNoteIds()),
+              ProcessEnds.limited(usage.getUserNames())));
+    }
+
+    private Message(IdleNoticeEntry notice) {
+      this.notice = notice;
     }
 
     public Set<String> noteIds() {
-      return Set.copyOf(noteIds);
+      return Set.copyOf(notice.getNoteIds());
     }
 
     /**
@@ -66,10 +62,11 @@ public final class IdleRecords {
      */
     public Optional<String> textFor(Set<String> names) {
       // Other users do not see the process on the page.
-      if (names.contains(firstUser)) {
-        return Optional.of(text + " Or choose Keep on the page Cluster.");
+      if (names.contains(notice.getFirstUser())) {
+        return Optional.of(notice.getText() + " Or choose Keep on the page Cluster.");
       }
-      return Optional.of(text).filter(any -> !Collections.disjoint(users, names));
+      return Optional.of(notice.getText())
+          .filter(any -> !Collections.disjoint(notice.getUserNames(), names));
     }
   }
 
@@ -99,9 +96,11 @@ public final class IdleRecords {
   }
 
   /** Blocks. Returns false if the notice was not committed. */
-  boolean warn(String group, Message notice, String session) {
+  boolean warn(String group, Message message, String session) {
     Command put =
-        Command.put(new PutCommand(NOTICE + group, value(notice, session)).setSession(session));
+        Command.put(
+            new PutCommand(NOTICE + group, EntryValue.idleNotice(message.notice))
+                .setSession(session));
     return Blocking.await(metadata.commit(List.of(put))).getCode() == ResultCode.OK;
   }
 
@@ -116,11 +115,7 @@ public final class IdleRecords {
     }
   }
 
-  private static EntryValue value(Message message, String session) {
-    return EntryValue.lock(new LockEntry(GSON.toJson(message), session));
-  }
-
   private static Message read(Entry entry) {
-    return GSON.fromJson(entry.getValue().getLock().getOwner(), Message.class);
+    return new Message(entry.getValue().getIdleNotice());
   }
 }

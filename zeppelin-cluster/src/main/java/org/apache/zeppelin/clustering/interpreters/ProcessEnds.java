@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import com.google.common.base.Ascii;
-import com.google.gson.Gson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -26,8 +25,9 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
@@ -45,14 +45,13 @@ import org.slf4j.LoggerFactory;
 public final class ProcessEnds {
 
   static final int MOST_ENDS = 1_000;
-  static final int MOST_NAMES = 500;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessEnds.class);
-  private static final String ENDED = Keys.LOCK_PREFIX + "idle-stop/";
-  private static final String USERS = Keys.LOCK_PREFIX + "idle-users/";
-  private static final Gson GSON = new Gson();
+  private static final String ENDED = Keys.PROCESS_END_PREFIX;
+  private static final String USERS = Keys.PROCESS_USERS_PREFIX;
 
   // A record that the log refuses would also prevent the deletion of the process entry.
+  private static final int MOST_NAMES = 500;
   private static final int MOST_REASON_CHARS = 1_000;
   private static final int MOST_GROUP_BYTES = Keys.MAX_KEY_BYTES - 32;
 
@@ -67,15 +66,6 @@ public final class ProcessEnds {
               + "\\.\\w+");
 
   private final Metadata metadata;
-
-  /** The fields are written as JSON. */
-  private static final class Stored {
-    private long epoch;
-    private String text = "";
-    private Set<String> noteIds;
-    private Set<String> users = Set.of();
-    private boolean told;
-  }
 
   public ProcessEnds(Metadata metadata) {
     this.metadata = metadata;
@@ -94,17 +84,18 @@ public final class ProcessEnds {
     MetadataView view = metadata.local();
     ProcessEntry ended = process.getValue().getProcess();
     String group = ended.getInterpreterGroupId();
-    Optional<Stored> earlier = view.get(ENDED + group).map(ProcessEnds::read);
+    Optional<ProcessEndEntry> earlier =
+        view.get(ENDED + group).map(entry -> entry.getValue().getProcessEnd());
     if (!losesVariables(ended)
         || !hasNextProcess(view, ended)
         || group.getBytes(StandardCharsets.UTF_8).length > MOST_GROUP_BYTES
-        || earlier.filter(end -> end.epoch >= process.getEpoch()).isPresent()) {
+        || earlier.filter(end -> end.getEpoch() >= process.getEpoch()).isPresent()) {
       return List.of();
     }
     List<String> notes = new ArrayList<>(List.of(ended.getNoteId()));
     notes.addAll(usage.getNoteIds());
-    usersOf(group, process.getEpoch()).ifPresent(known -> notes.addAll(known.noteIds));
-    earlier.ifPresent(untold -> notes.addAll(untold.noteIds));
+    usersOf(group, process.getEpoch()).ifPresent(known -> notes.addAll(known.getNoteIds()));
+    earlier.ifPresent(untold -> notes.addAll(untold.getNoteIds()));
     String text =
         String.format(
             "Interpreter %s has started afresh, without its earlier variables. Its process ended at"
@@ -119,11 +110,8 @@ public final class ProcessEnds {
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_ENDS - 1)
         .forEach(old -> commands.add(EntryCommands.remove(ENDED + old.getKey())));
-    Stored end = new Stored();
-    end.epoch = process.getEpoch();
-    end.text = text;
-    end.noteIds = first(notes);
-    commands.add(Command.put(new PutCommand(ENDED + group, value(end))));
+    ProcessEndEntry end = new ProcessEndEntry(process.getEpoch(), text, first(notes), false);
+    commands.add(Command.put(new PutCommand(ENDED + group, EntryValue.processEnd(end))));
     return commands;
   }
 
@@ -160,22 +148,23 @@ public final class ProcessEnds {
           view.get(key),
           present -> {
             reason.set(null);
-            Stored end = present.map(ProcessEnds::read).orElse(null);
-            if (end == null || end.epoch >= process.getEpoch()) {
+            ProcessEndEntry end =
+                present.map(entry -> entry.getValue().getProcessEnd()).orElse(null);
+            if (end == null || end.getEpoch() >= process.getEpoch()) {
               return List.of();
             }
             // Any note can need the variables of another one, unless that was removed.
-            if (!end.noteIds.remove(noteId)
-                && (end.told || end.noteIds.stream().noneMatch(id -> exists(view, id)))) {
+            if (!end.getNoteIds().remove(noteId)
+                && (end.isTold() || end.getNoteIds().stream().noneMatch(id -> exists(view, id)))) {
               return List.of();
             }
-            end.told = true;
-            reason.set(end.text);
+            end.setTold(true);
+            reason.set(end.getText());
             long version = present.get().getVersion();
             return List.of(
-                end.noteIds.isEmpty()
+                end.getNoteIds().isEmpty()
                     ? EntryCommands.remove(key, version)
-                    : EntryCommands.set(key, version, value(end)));
+                    : EntryCommands.set(key, version, EntryValue.processEnd(end)));
           });
     } catch (MetadataException e) {
       LOGGER.info("Reason of a new process not recorded as told process={}", process, e);
@@ -188,17 +177,17 @@ public final class ProcessEnds {
     usersOf(process.getInterpreterGroupId(), process.getEpoch())
         .ifPresent(
             known -> {
-              usage.getNoteIds().addAll(known.noteIds);
-              usage.getUserNames().addAll(known.users);
+              usage.getNoteIds().addAll(known.getNoteIds());
+              usage.getUserNames().addAll(known.getUserNames());
             });
   }
 
-  private Optional<Stored> usersOf(String group, long epoch) {
+  private Optional<ProcessUsersEntry> usersOf(String group, long epoch) {
     return metadata
         .local()
         .get(USERS + group)
-        .map(ProcessEnds::read)
-        .filter(known -> known.epoch == epoch);
+        .map(entry -> entry.getValue().getProcessUsers())
+        .filter(known -> known.getEpoch() == epoch);
   }
 
   /** Adds notes and users to those that are recorded for the process. Commits only a change. */
@@ -207,15 +196,13 @@ public final class ProcessEnds {
     String group = process.getValue().getProcess().getInterpreterGroupId();
     ProcessUsage both = usage.deepCopy();
     addUsers(new ProcessRef(group, process.getEpoch()), both);
-    Stored all = new Stored();
-    all.epoch = process.getEpoch();
-    all.noteIds = limited(both.getNoteIds());
-    all.users = limited(both.getUserNames());
-    if (!all.noteIds.isEmpty()
-        && usersOf(group, process.getEpoch())
-            .filter(known -> known.noteIds.equals(all.noteIds) && known.users.equals(all.users))
-            .isEmpty()) {
-      metadata.commit(List.of(Command.put(new PutCommand(USERS + group, value(all)))));
+    ProcessUsersEntry all =
+        new ProcessUsersEntry(
+            process.getEpoch(), limited(both.getNoteIds()), limited(both.getUserNames()));
+    if (!all.getNoteIds().isEmpty()
+        && !usersOf(group, process.getEpoch()).equals(Optional.of(all))) {
+      metadata.commit(
+          List.of(Command.put(new PutCommand(USERS + group, EntryValue.processUsers(all)))));
     }
   }
 
@@ -243,13 +230,5 @@ public final class ProcessEnds {
         .distinct()
         .limit(MOST_NAMES)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static EntryValue value(Stored stored) {
-    return EntryValue.lock(new LockEntry(GSON.toJson(stored), ""));
-  }
-
-  private static Stored read(Entry entry) {
-    return GSON.fromJson(entry.getValue().getLock().getOwner(), Stored.class);
   }
 }

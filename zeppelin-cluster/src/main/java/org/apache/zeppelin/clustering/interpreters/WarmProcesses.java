@@ -15,10 +15,10 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The processes that were started ahead of need, and that nobody has used yet. Thread-safe.
  *
- * <p>Such a process has the mark {@code lock/warm/<group>}, which is created with its claim. The
- * first use and {@link #endIfUnused} both delete the mark by a compare-and-set, so only one of them
+ * <p>Such a process has the mark {@code warm/<group>}, which is created with its claim. The first
+ * use and {@link #endIfUnused} both delete the mark by a compare-and-set, so only one of them
  * succeeds.
  *
  * <p>Every server registers its runs with the manager of the process, which deletes the mark first.
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class WarmProcesses {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(WarmProcesses.class);
-  private static final String PREFIX = Keys.LOCK_PREFIX + "warm/";
+  private static final String PREFIX = Keys.WARM_PREFIX;
 
   private final Metadata metadata;
   private final LongAdder started = new LongAdder();
@@ -59,9 +59,7 @@ public final class WarmProcesses {
 
   /** The time from the last wish for a warm process until its expected use; otherwise 0. */
   public static long keepMillis(MetadataView view, Entry process) {
-    return mark(view, process)
-        .map(m -> Long.parseLong(m.getValue().getLock().getOwner()))
-        .orElse(0L);
+    return mark(view, process).map(m -> m.getValue().getWarm().getKeepMillis()).orElse(0L);
   }
 
   /** The entries of all warm and unused processes, including those that are starting. */
@@ -81,7 +79,7 @@ public final class WarmProcesses {
   }
 
   private static String sessionOf(Entry mark) {
-    return mark.getValue().getLock().getOwnerSession();
+    return mark.getValue().getWarm().getManagerSession();
   }
 
   /** Adds the mark to the claim of a process. Both get the same epoch. */
@@ -89,7 +87,7 @@ public final class WarmProcesses {
     List<Command> commands = new ArrayList<>(claim);
     commands.add(EntryCommands.requireAbsent(Keys.conf(group)));
     commands.add(EntryCommands.remove(PREFIX + group));
-    commands.add(EntryCommands.set(PREFIX + group, 0, value(Long.toString(keepMillis), session)));
+    commands.add(EntryCommands.set(PREFIX + group, 0, value(keepMillis, session)));
     return commands;
   }
 
@@ -101,24 +99,25 @@ public final class WarmProcesses {
                 EntryCommands.set(
                     mark.getKey(),
                     mark.getVersion(),
-                    value(mark.getValue().getLock().getOwner(), after.getManagerSession())));
+                    value(mark.getValue().getWarm().getKeepMillis(), after.getManagerSession())));
   }
 
   /** Starts the idle time of a process again, if it is warm and unused. Blocks for a commit. */
   public void expect(Entry process, long keepMillis) {
     MetadataView view = metadata.local();
-    String keep = Long.toString(keepMillis);
     mark(view, process)
         .ifPresent(
             mark ->
                 commit(
                     List.of(
                         EntryCommands.set(
-                            mark.getKey(), mark.getVersion(), value(keep, sessionOf(mark))))));
+                            mark.getKey(),
+                            mark.getVersion(),
+                            value(keepMillis, sessionOf(mark))))));
   }
 
-  private static EntryValue value(String keepMillis, String session) {
-    return EntryValue.lock(new LockEntry(keepMillis, session));
+  private static EntryValue value(long keepMillis, String session) {
+    return EntryValue.warm(new WarmEntry(keepMillis, session));
   }
 
   /**

@@ -13,23 +13,24 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
  * Lets one process at a time warm up on each machine. Thread-safe; the instance methods block.
  *
- * <p>The server that warms it holds {@code lock/warming/<host>} with its session. The entry names
- * the group as long as warm-up code may be sent to the process.
+ * <p>The server that warms it holds {@code warm-up/<host>} with its session. The entry names the
+ * group as long as warm-up code may be sent to the process.
  */
 public final class WarmUps {
 
   /** The id of note and paragraph for warm-up code. No note has an id with an underscore. */
   public static final String RUN = "warm_up";
 
-  private static final String PREFIX = Keys.LOCK_PREFIX + "warming/";
-  private static final String OFFER = Keys.LOCK_PREFIX + "warms/";
+  private static final String PREFIX = Keys.WARM_UP_PREFIX;
+  private static final String OFFER = Keys.WARM_OFFER_PREFIX;
   private static final long RECHECK_MILLIS = 20;
 
   private final Metadata metadata;
@@ -51,7 +52,10 @@ public final class WarmUps {
   /** Makes this server accept warm processes, until its session ends. */
   public void offer() {
     if (metadata.local().get(OFFER + servers.id()).isEmpty()) {
-      servers.session().ifPresent(session -> set(OFFER + servers.id(), 0, ""));
+      servers
+          .session()
+          .ifPresent(
+              session -> set(OFFER + servers.id(), 0, EntryValue.warmOffer(new WarmOfferEntry())));
     }
   }
 
@@ -63,12 +67,14 @@ public final class WarmUps {
   /** True while warm-up code may run in the process of the group. */
   static boolean runsIn(MetadataView view, String interpreterGroupId) {
     return view.list(PREFIX).stream()
-        .anyMatch(entry -> entry.getValue().getLock().getOwner().equals(interpreterGroupId));
+        .anyMatch(
+            entry ->
+                entry.getValue().getWarmUp().getInterpreterGroupId().equals(interpreterGroupId));
   }
 
   /** Returns false if the machine is occupied. Otherwise, call {@link #end} afterwards. */
   public boolean begin(String host, String interpreterGroupId) {
-    return set(PREFIX + host, 0, interpreterGroupId);
+    return set(PREFIX + host, 0, EntryValue.warmUp(new WarmUpEntry(interpreterGroupId)));
   }
 
   /** True if the paragraphs of users still wait for the warm-up of this server on the machine. */
@@ -80,12 +86,13 @@ public final class WarmUps {
   public void finished(String host) {
     Blocking.await(metadata.get(PREFIX + host))
         .filter(this::isOwn)
-        .ifPresent(entry -> set(entry.getKey(), entry.getVersion(), ""));
+        .ifPresent(
+            entry ->
+                set(entry.getKey(), entry.getVersion(), EntryValue.warmUp(new WarmUpEntry(""))));
   }
 
-  private boolean set(String key, long version, String group) {
+  private boolean set(String key, long version, EntryValue value) {
     String session = servers.requireSession();
-    EntryValue value = EntryValue.lock(new LockEntry(group, session));
     List<Command> commands =
         List.of(
             EntryCommands.requireSession(session), EntryCommands.set(key, version, value, session));
@@ -105,10 +112,7 @@ public final class WarmUps {
   }
 
   private boolean isOwn(Entry entry) {
-    return servers
-        .session()
-        .filter(entry.getValue().getLock().getOwnerSession()::equals)
-        .isPresent();
+    return servers.session().filter(entry.getSession()::equals).isPresent();
   }
 
   /**

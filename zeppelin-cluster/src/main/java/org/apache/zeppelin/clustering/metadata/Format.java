@@ -16,18 +16,24 @@ package org.apache.zeppelin.clustering.metadata;
  *   <tr><td>4</td><td>2 with the tree of notes: its command, the command that requires an entry,
  *       the keys {@code path/}, {@code draft/} and {@code file/}</td></tr>
  *   <tr><td>5</td><td>3 and 4 together</td></tr>
+ *   <tr><td>6</td><td>4 with types and keys for the records of warm, idle and ended
+ *       processes</td></tr>
+ *   <tr><td>7</td><td>5 and 6 together</td></tr>
  * </table>
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 5;
+  public static final int UNDERSTOOD = 7;
 
   /** The first format that has notes on the disks of the servers. */
   public static final int OWN_NOTES = 3;
 
-  /** The first format with commands for the tree of notes, and the last for a shared storage. */
+  /** The first format with commands for the tree of notes. */
   public static final int TREE = 4;
+
+  /** The first format with typed records of processes, and the last for a shared storage. */
+  public static final int RECORDS = 6;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");
@@ -45,13 +51,18 @@ public final class Format {
 
   /** Returns whether a cluster with this format keeps its notes on the disks of the servers. */
   public static boolean hasOwnNotes(int format) {
-    return format >= OWN_NOTES && format != TREE;
+    return format >= OWN_NOTES && !hasSharedTree(format);
+  }
+
+  /** Returns whether the tree of notes in this format is that of a shared storage. */
+  public static boolean hasSharedTree(int format) {
+    return format == TREE || format == RECORDS;
   }
 
   /** Returns the highest format that two servers both support. */
   public static int common(int one, int other) {
     int lower = Math.min(one, other);
-    return lower == OWN_NOTES && Math.max(one, other) == TREE ? OWN_NOTES - 1 : lower;
+    return hasOwnNotes(lower) && hasSharedTree(Math.max(one, other)) ? lower - 1 : lower;
   }
 
   public int number() {

@@ -12,13 +12,14 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 
-/** An interpreter that a user has used lately. The entry {@code lock/used/<user>} lists them. */
+/** An interpreter that a user has used lately. The entry {@code last-used/<user>} lists them. */
 public final class LastUsed {
 
   static final int KEPT = 4;
-  private static final String PREFIX = Keys.LOCK_PREFIX + "used/";
+  private static final String PREFIX = Keys.LAST_USED_PREFIX;
 
   private final String settingId;
   private final String className;
@@ -50,15 +51,13 @@ public final class LastUsed {
   }
 
   public static List<LastUsed> of(MetadataView view, String user) {
-    return lines(view.get(PREFIX + user))
-        .map(line -> line.split("\t", -1))
-        .filter(fields -> fields.length == 3)
-        .map(fields -> new LastUsed(fields[0], fields[1], fields[2]))
+    return listed(view.get(PREFIX + user))
+        .map(used -> new LastUsed(used.getSettingId(), used.getClassName(), used.getNoteId()))
         .collect(Collectors.toList());
   }
 
-  private static Stream<String> lines(Optional<Entry> entry) {
-    return entry.stream().flatMap(e -> e.getValue().getLock().getOwner().lines());
+  private static Stream<UsedInterpreter> listed(Optional<Entry> entry) {
+    return entry.stream().flatMap(e -> e.getValue().getLastUsed().getInterpreters().stream());
   }
 
   /**
@@ -67,16 +66,16 @@ public final class LastUsed {
    */
   public List<Command> addTo(MetadataView view, String user) {
     Optional<Entry> entry = view.get(PREFIX + user);
-    String line = String.join("\t", settingId, className, noteId);
-    if (lines(entry).limit(KEPT / 2).anyMatch(line::equals)) {
+    UsedInterpreter used = new UsedInterpreter(settingId, className, noteId);
+    if (listed(entry).limit(KEPT / 2).anyMatch(used::equals)) {
       return List.of();
     }
-    String text =
-        Stream.concat(Stream.of(line), lines(entry))
+    List<UsedInterpreter> all =
+        Stream.concat(Stream.of(used), listed(entry))
             .distinct()
             .limit(KEPT)
-            .collect(Collectors.joining("\n"));
-    EntryValue value = EntryValue.lock(new LockEntry(text, ""));
+            .collect(Collectors.toList());
+    EntryValue value = EntryValue.lastUsed(new LastUsedEntry(all));
     return List.of(EntryCommands.set(PREFIX + user, EntryCommands.version(entry), value));
   }
 }

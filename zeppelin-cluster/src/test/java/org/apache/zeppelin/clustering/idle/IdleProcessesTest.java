@@ -34,9 +34,9 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -113,8 +113,8 @@ public class IdleProcessesTest {
         new Entry()
             .setEpoch(7)
             .setVersion(version)
-            .setValue(EntryValue.lock(new LockEntry(Long.toString(keepMillis), "session")));
-    when(view.get("lock/warm/group")).thenReturn(Optional.of(mark));
+            .setValue(EntryValue.warm(new WarmEntry(keepMillis, "session")));
+    when(view.get("warm/group")).thenReturn(Optional.of(mark));
   }
 
   private void passTheLimit() {
@@ -255,7 +255,7 @@ public class IdleProcessesTest {
 
   @Test
   public void theUsersOfAProcessAreKnownAfterARestartOfAllServers() {
-    String key = "lock/idle-users/group";
+    String key = "process-users/group";
     when(metadata.commit(any()))
         .thenAnswer(
             call -> {
@@ -283,7 +283,7 @@ public class IdleProcessesTest {
     verify(metadata).commit(any());
 
     when(own.entries()).thenReturn(List.of());
-    when(view.versions("lock/idle-users/")).thenReturn(new TreeMap<>(Map.of("group", 9L)));
+    when(view.versions("process-users/")).thenReturn(new TreeMap<>(Map.of("group", 9L)));
     when(metadata.status().leading()).thenReturn(true);
     idle.check();
     assertEquals(Optional.empty(), view.get(key));

@@ -93,7 +93,7 @@ public class CandidatesTest {
     GroupRequest request =
         new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
     assertEquals(1, candidates.present(request, Set.of()).get(0).cpu(), 0);
-    when(metadata.get("lock/warming/host")).thenReturn(Optional.of(new Entry()));
+    when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
     assertEquals(0.5, candidates.present(request, Set.of()).get(0).cpu(), 0);
   }
 

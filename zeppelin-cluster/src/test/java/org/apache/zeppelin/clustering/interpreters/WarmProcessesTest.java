@@ -47,7 +47,7 @@ public class WarmProcessesTest extends ProcessServers {
   }
 
   private List<Entry> marks() {
-    return Blocking.await(nodes.get(2).metadata.list("lock/warm/"));
+    return Blocking.await(nodes.get(2).metadata.list("warm/"));
   }
 
   private int unused() {

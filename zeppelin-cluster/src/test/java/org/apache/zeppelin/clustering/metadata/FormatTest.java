@@ -11,17 +11,26 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.Test;
 
-/** Formats 3 and 4 both follow 2, and neither includes the other. */
+/** Formats 3 and 4 both follow 2, and neither includes the other. Likewise, 5 and 6 follow 4. */
 public class FormatTest {
 
   /** By the highest format of a server, all that it supports. */
   private static final Map<Integer, Set<Integer>> SUPPORTED =
       Map.of(
-          1, Set.of(1),
-          2, Set.of(1, 2),
-          3, Set.of(1, 2, 3),
-          4, Set.of(1, 2, 4),
-          5, Set.of(1, 2, 3, 4, 5));
+          1,
+          Set.of(1),
+          2,
+          Set.of(1, 2),
+          3,
+          Set.of(1, 2, 3),
+          4,
+          Set.of(1, 2, 4),
+          5,
+          Set.of(1, 2, 3, 4, 5),
+          6,
+          Set.of(1, 2, 4, 6),
+          7,
+          Set.of(1, 2, 3, 4, 5, 6, 7));
 
   @Test
   public void theCommonFormatIsTheHighestThatBothSupport() {
@@ -51,7 +60,7 @@ public class FormatTest {
   }
 
   @Test
-  public void formats3And5HaveOwnNotes() {
-    assertEquals(Set.of(3, 5), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
+  public void theOddFormatsFrom3HaveOwnNotes() {
+    assertEquals(Set.of(3, 5, 7), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
   }
 }

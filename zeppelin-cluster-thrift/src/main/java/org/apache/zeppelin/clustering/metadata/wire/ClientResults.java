@@ -605,16 +605,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
             case 3: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map208 = iprot.readMapBegin();
-                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map208.size);
-                  long _key209;
-                  @org.apache.thrift.annotation.Nullable Result _val210;
-                  for (int _i211 = 0; _i211 < _map208.size; ++_i211)
+                  org.apache.thrift.protocol.TMap _map256 = iprot.readMapBegin();
+                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map256.size);
+                  long _key257;
+                  @org.apache.thrift.annotation.Nullable Result _val258;
+                  for (int _i259 = 0; _i259 < _map256.size; ++_i259)
                   {
-                    _key209 = iprot.readI64();
-                    _val210 = new Result();
-                    _val210.read(iprot);
-                    struct.results.put(_key209, _val210);
+                    _key257 = iprot.readI64();
+                    _val258 = new Result();
+                    _val258.read(iprot);
+                    struct.results.put(_key257, _val258);
                   }
                   iprot.readMapEnd();
                 }
@@ -668,10 +668,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter212 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter260 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter212.getKey());
-            _iter212.getValue().write(oprot);
+            oprot.writeI64(_iter260.getKey());
+            _iter260.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -702,10 +702,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter213 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter261 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter213.getKey());
-          _iter213.getValue().write(oprot);
+          oprot.writeI64(_iter261.getKey());
+          _iter261.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -721,16 +721,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         struct.answeredBelow = iprot.readI64();
         struct.setAnsweredBelowIsSet(true);
         {
-          org.apache.thrift.protocol.TMap _map214 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map214.size);
-          long _key215;
-          @org.apache.thrift.annotation.Nullable Result _val216;
-          for (int _i217 = 0; _i217 < _map214.size; ++_i217)
+          org.apache.thrift.protocol.TMap _map262 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map262.size);
+          long _key263;
+          @org.apache.thrift.annotation.Nullable Result _val264;
+          for (int _i265 = 0; _i265 < _map262.size; ++_i265)
           {
-            _key215 = iprot.readI64();
-            _val216 = new Result();
-            _val216.read(iprot);
-            struct.results.put(_key215, _val216);
+            _key263 = iprot.readI64();
+            _val264 = new Result();
+            _val264.read(iprot);
+            struct.results.put(_key263, _val264);
           }
         }
         struct.setResultsIsSet(true);

@@ -28,6 +28,13 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField STORE_FIELD_DESC = new org.apache.thrift.protocol.TField("store", org.apache.thrift.protocol.TType.STRUCT, (short)14);
   private static final org.apache.thrift.protocol.TField PATH_FIELD_DESC = new org.apache.thrift.protocol.TField("path", org.apache.thrift.protocol.TType.STRUCT, (short)15);
   private static final org.apache.thrift.protocol.TField FILE_FIELD_DESC = new org.apache.thrift.protocol.TField("file", org.apache.thrift.protocol.TType.STRUCT, (short)16);
+  private static final org.apache.thrift.protocol.TField WARM_FIELD_DESC = new org.apache.thrift.protocol.TField("warm", org.apache.thrift.protocol.TType.STRUCT, (short)17);
+  private static final org.apache.thrift.protocol.TField WARM_UP_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUp", org.apache.thrift.protocol.TType.STRUCT, (short)18);
+  private static final org.apache.thrift.protocol.TField WARM_OFFER_FIELD_DESC = new org.apache.thrift.protocol.TField("warmOffer", org.apache.thrift.protocol.TType.STRUCT, (short)19);
+  private static final org.apache.thrift.protocol.TField LAST_USED_FIELD_DESC = new org.apache.thrift.protocol.TField("lastUsed", org.apache.thrift.protocol.TType.STRUCT, (short)20);
+  private static final org.apache.thrift.protocol.TField IDLE_NOTICE_FIELD_DESC = new org.apache.thrift.protocol.TField("idleNotice", org.apache.thrift.protocol.TType.STRUCT, (short)21);
+  private static final org.apache.thrift.protocol.TField PROCESS_END_FIELD_DESC = new org.apache.thrift.protocol.TField("processEnd", org.apache.thrift.protocol.TType.STRUCT, (short)22);
+  private static final org.apache.thrift.protocol.TField PROCESS_USERS_FIELD_DESC = new org.apache.thrift.protocol.TField("processUsers", org.apache.thrift.protocol.TType.STRUCT, (short)23);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
@@ -48,6 +55,13 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     STORE((short)14, "store"),
     PATH((short)15, "path"),
     FILE((short)16, "file"),
+    WARM((short)17, "warm"),
+    WARM_UP((short)18, "warmUp"),
+    WARM_OFFER((short)19, "warmOffer"),
+    LAST_USED((short)20, "lastUsed"),
+    IDLE_NOTICE((short)21, "idleNotice"),
+    PROCESS_END((short)22, "processEnd"),
+    PROCESS_USERS((short)23, "processUsers"),
     CONF((short)30, "conf");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
@@ -96,6 +110,20 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return PATH;
         case 16: // FILE
           return FILE;
+        case 17: // WARM
+          return WARM;
+        case 18: // WARM_UP
+          return WARM_UP;
+        case 19: // WARM_OFFER
+          return WARM_OFFER;
+        case 20: // LAST_USED
+          return LAST_USED;
+        case 21: // IDLE_NOTICE
+          return IDLE_NOTICE;
+        case 22: // PROCESS_END
+          return PROCESS_END;
+        case 23: // PROCESS_USERS
+          return PROCESS_USERS;
         case 30: // CONF
           return CONF;
         default:
@@ -175,6 +203,20 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PathEntry.class)));
     tmpMap.put(_Fields.FILE, new org.apache.thrift.meta_data.FieldMetaData("file", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, FileEntry.class)));
+    tmpMap.put(_Fields.WARM, new org.apache.thrift.meta_data.FieldMetaData("warm", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WarmEntry.class)));
+    tmpMap.put(_Fields.WARM_UP, new org.apache.thrift.meta_data.FieldMetaData("warmUp", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WarmUpEntry.class)));
+    tmpMap.put(_Fields.WARM_OFFER, new org.apache.thrift.meta_data.FieldMetaData("warmOffer", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WarmOfferEntry.class)));
+    tmpMap.put(_Fields.LAST_USED, new org.apache.thrift.meta_data.FieldMetaData("lastUsed", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, LastUsedEntry.class)));
+    tmpMap.put(_Fields.IDLE_NOTICE, new org.apache.thrift.meta_data.FieldMetaData("idleNotice", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, IdleNoticeEntry.class)));
+    tmpMap.put(_Fields.PROCESS_END, new org.apache.thrift.meta_data.FieldMetaData("processEnd", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessEndEntry.class)));
+    tmpMap.put(_Fields.PROCESS_USERS, new org.apache.thrift.meta_data.FieldMetaData("processUsers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessUsersEntry.class)));
     tmpMap.put(_Fields.CONF, new org.apache.thrift.meta_data.FieldMetaData("conf", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
@@ -293,6 +335,48 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue warm(WarmEntry value) {
+    EntryValue x = new EntryValue();
+    x.setWarm(value);
+    return x;
+  }
+
+  public static EntryValue warmUp(WarmUpEntry value) {
+    EntryValue x = new EntryValue();
+    x.setWarmUp(value);
+    return x;
+  }
+
+  public static EntryValue warmOffer(WarmOfferEntry value) {
+    EntryValue x = new EntryValue();
+    x.setWarmOffer(value);
+    return x;
+  }
+
+  public static EntryValue lastUsed(LastUsedEntry value) {
+    EntryValue x = new EntryValue();
+    x.setLastUsed(value);
+    return x;
+  }
+
+  public static EntryValue idleNotice(IdleNoticeEntry value) {
+    EntryValue x = new EntryValue();
+    x.setIdleNotice(value);
+    return x;
+  }
+
+  public static EntryValue processEnd(ProcessEndEntry value) {
+    EntryValue x = new EntryValue();
+    x.setProcessEnd(value);
+    return x;
+  }
+
+  public static EntryValue processUsers(ProcessUsersEntry value) {
+    EntryValue x = new EntryValue();
+    x.setProcessUsers(value);
+    return x;
+  }
+
   public static EntryValue conf(ConfEntry value) {
     EntryValue x = new EntryValue();
     x.setConf(value);
@@ -383,6 +467,41 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type FileEntry for field 'file', but got " + value.getClass().getSimpleName());
+      case WARM:
+        if (value instanceof WarmEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type WarmEntry for field 'warm', but got " + value.getClass().getSimpleName());
+      case WARM_UP:
+        if (value instanceof WarmUpEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type WarmUpEntry for field 'warmUp', but got " + value.getClass().getSimpleName());
+      case WARM_OFFER:
+        if (value instanceof WarmOfferEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type WarmOfferEntry for field 'warmOffer', but got " + value.getClass().getSimpleName());
+      case LAST_USED:
+        if (value instanceof LastUsedEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type LastUsedEntry for field 'lastUsed', but got " + value.getClass().getSimpleName());
+      case IDLE_NOTICE:
+        if (value instanceof IdleNoticeEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type IdleNoticeEntry for field 'idleNotice', but got " + value.getClass().getSimpleName());
+      case PROCESS_END:
+        if (value instanceof ProcessEndEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type ProcessEndEntry for field 'processEnd', but got " + value.getClass().getSimpleName());
+      case PROCESS_USERS:
+        if (value instanceof ProcessUsersEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type ProcessUsersEntry for field 'processUsers', but got " + value.getClass().getSimpleName());
       case CONF:
         if (value instanceof ConfEntry) {
           break;
@@ -558,6 +677,76 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case WARM:
+          if (field.type == WARM_FIELD_DESC.type) {
+            WarmEntry warm;
+            warm = new WarmEntry();
+            warm.read(iprot);
+            return warm;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case WARM_UP:
+          if (field.type == WARM_UP_FIELD_DESC.type) {
+            WarmUpEntry warmUp;
+            warmUp = new WarmUpEntry();
+            warmUp.read(iprot);
+            return warmUp;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case WARM_OFFER:
+          if (field.type == WARM_OFFER_FIELD_DESC.type) {
+            WarmOfferEntry warmOffer;
+            warmOffer = new WarmOfferEntry();
+            warmOffer.read(iprot);
+            return warmOffer;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case LAST_USED:
+          if (field.type == LAST_USED_FIELD_DESC.type) {
+            LastUsedEntry lastUsed;
+            lastUsed = new LastUsedEntry();
+            lastUsed.read(iprot);
+            return lastUsed;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case IDLE_NOTICE:
+          if (field.type == IDLE_NOTICE_FIELD_DESC.type) {
+            IdleNoticeEntry idleNotice;
+            idleNotice = new IdleNoticeEntry();
+            idleNotice.read(iprot);
+            return idleNotice;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case PROCESS_END:
+          if (field.type == PROCESS_END_FIELD_DESC.type) {
+            ProcessEndEntry processEnd;
+            processEnd = new ProcessEndEntry();
+            processEnd.read(iprot);
+            return processEnd;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case PROCESS_USERS:
+          if (field.type == PROCESS_USERS_FIELD_DESC.type) {
+            ProcessUsersEntry processUsers;
+            processUsers = new ProcessUsersEntry();
+            processUsers.read(iprot);
+            return processUsers;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case CONF:
           if (field.type == CONF_FIELD_DESC.type) {
             ConfEntry conf;
@@ -643,6 +832,34 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case FILE:
         FileEntry file = (FileEntry)value_;
         file.write(oprot);
+        return;
+      case WARM:
+        WarmEntry warm = (WarmEntry)value_;
+        warm.write(oprot);
+        return;
+      case WARM_UP:
+        WarmUpEntry warmUp = (WarmUpEntry)value_;
+        warmUp.write(oprot);
+        return;
+      case WARM_OFFER:
+        WarmOfferEntry warmOffer = (WarmOfferEntry)value_;
+        warmOffer.write(oprot);
+        return;
+      case LAST_USED:
+        LastUsedEntry lastUsed = (LastUsedEntry)value_;
+        lastUsed.write(oprot);
+        return;
+      case IDLE_NOTICE:
+        IdleNoticeEntry idleNotice = (IdleNoticeEntry)value_;
+        idleNotice.write(oprot);
+        return;
+      case PROCESS_END:
+        ProcessEndEntry processEnd = (ProcessEndEntry)value_;
+        processEnd.write(oprot);
+        return;
+      case PROCESS_USERS:
+        ProcessUsersEntry processUsers = (ProcessUsersEntry)value_;
+        processUsers.write(oprot);
         return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
@@ -738,6 +955,41 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           file = new FileEntry();
           file.read(iprot);
           return file;
+        case WARM:
+          WarmEntry warm;
+          warm = new WarmEntry();
+          warm.read(iprot);
+          return warm;
+        case WARM_UP:
+          WarmUpEntry warmUp;
+          warmUp = new WarmUpEntry();
+          warmUp.read(iprot);
+          return warmUp;
+        case WARM_OFFER:
+          WarmOfferEntry warmOffer;
+          warmOffer = new WarmOfferEntry();
+          warmOffer.read(iprot);
+          return warmOffer;
+        case LAST_USED:
+          LastUsedEntry lastUsed;
+          lastUsed = new LastUsedEntry();
+          lastUsed.read(iprot);
+          return lastUsed;
+        case IDLE_NOTICE:
+          IdleNoticeEntry idleNotice;
+          idleNotice = new IdleNoticeEntry();
+          idleNotice.read(iprot);
+          return idleNotice;
+        case PROCESS_END:
+          ProcessEndEntry processEnd;
+          processEnd = new ProcessEndEntry();
+          processEnd.read(iprot);
+          return processEnd;
+        case PROCESS_USERS:
+          ProcessUsersEntry processUsers;
+          processUsers = new ProcessUsersEntry();
+          processUsers.read(iprot);
+          return processUsers;
         case CONF:
           ConfEntry conf;
           conf = new ConfEntry();
@@ -818,6 +1070,34 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         FileEntry file = (FileEntry)value_;
         file.write(oprot);
         return;
+      case WARM:
+        WarmEntry warm = (WarmEntry)value_;
+        warm.write(oprot);
+        return;
+      case WARM_UP:
+        WarmUpEntry warmUp = (WarmUpEntry)value_;
+        warmUp.write(oprot);
+        return;
+      case WARM_OFFER:
+        WarmOfferEntry warmOffer = (WarmOfferEntry)value_;
+        warmOffer.write(oprot);
+        return;
+      case LAST_USED:
+        LastUsedEntry lastUsed = (LastUsedEntry)value_;
+        lastUsed.write(oprot);
+        return;
+      case IDLE_NOTICE:
+        IdleNoticeEntry idleNotice = (IdleNoticeEntry)value_;
+        idleNotice.write(oprot);
+        return;
+      case PROCESS_END:
+        ProcessEndEntry processEnd = (ProcessEndEntry)value_;
+        processEnd.write(oprot);
+        return;
+      case PROCESS_USERS:
+        ProcessUsersEntry processUsers = (ProcessUsersEntry)value_;
+        processUsers.write(oprot);
+        return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
@@ -862,6 +1142,20 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return PATH_FIELD_DESC;
       case FILE:
         return FILE_FIELD_DESC;
+      case WARM:
+        return WARM_FIELD_DESC;
+      case WARM_UP:
+        return WARM_UP_FIELD_DESC;
+      case WARM_OFFER:
+        return WARM_OFFER_FIELD_DESC;
+      case LAST_USED:
+        return LAST_USED_FIELD_DESC;
+      case IDLE_NOTICE:
+        return IDLE_NOTICE_FIELD_DESC;
+      case PROCESS_END:
+        return PROCESS_END_FIELD_DESC;
+      case PROCESS_USERS:
+        return PROCESS_USERS_FIELD_DESC;
       case CONF:
         return CONF_FIELD_DESC;
       default:
@@ -1094,6 +1388,97 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.FILE");
   }
 
+  public WarmEntry getWarm() {
+    if (getSetField() == _Fields.WARM) {
+      return (WarmEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'warm' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setWarm(WarmEntry value) {
+    setField_ = _Fields.WARM;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.WARM");
+  }
+
+  public WarmUpEntry getWarmUp() {
+    if (getSetField() == _Fields.WARM_UP) {
+      return (WarmUpEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'warmUp' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setWarmUp(WarmUpEntry value) {
+    setField_ = _Fields.WARM_UP;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.WARM_UP");
+  }
+
+  public WarmOfferEntry getWarmOffer() {
+    if (getSetField() == _Fields.WARM_OFFER) {
+      return (WarmOfferEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'warmOffer' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setWarmOffer(WarmOfferEntry value) {
+    setField_ = _Fields.WARM_OFFER;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.WARM_OFFER");
+  }
+
+  public LastUsedEntry getLastUsed() {
+    if (getSetField() == _Fields.LAST_USED) {
+      return (LastUsedEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'lastUsed' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setLastUsed(LastUsedEntry value) {
+    setField_ = _Fields.LAST_USED;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.LAST_USED");
+  }
+
+  public IdleNoticeEntry getIdleNotice() {
+    if (getSetField() == _Fields.IDLE_NOTICE) {
+      return (IdleNoticeEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'idleNotice' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setIdleNotice(IdleNoticeEntry value) {
+    setField_ = _Fields.IDLE_NOTICE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.IDLE_NOTICE");
+  }
+
+  public ProcessEndEntry getProcessEnd() {
+    if (getSetField() == _Fields.PROCESS_END) {
+      return (ProcessEndEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'processEnd' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setProcessEnd(ProcessEndEntry value) {
+    setField_ = _Fields.PROCESS_END;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.PROCESS_END");
+  }
+
+  public ProcessUsersEntry getProcessUsers() {
+    if (getSetField() == _Fields.PROCESS_USERS) {
+      return (ProcessUsersEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'processUsers' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setProcessUsers(ProcessUsersEntry value) {
+    setField_ = _Fields.PROCESS_USERS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.PROCESS_USERS");
+  }
+
   public ConfEntry getConf() {
     if (getSetField() == _Fields.CONF) {
       return (ConfEntry)getFieldValue();
@@ -1184,6 +1569,41 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetFile() {
     return setField_ == _Fields.FILE;
+  }
+
+
+  public boolean isSetWarm() {
+    return setField_ == _Fields.WARM;
+  }
+
+
+  public boolean isSetWarmUp() {
+    return setField_ == _Fields.WARM_UP;
+  }
+
+
+  public boolean isSetWarmOffer() {
+    return setField_ == _Fields.WARM_OFFER;
+  }
+
+
+  public boolean isSetLastUsed() {
+    return setField_ == _Fields.LAST_USED;
+  }
+
+
+  public boolean isSetIdleNotice() {
+    return setField_ == _Fields.IDLE_NOTICE;
+  }
+
+
+  public boolean isSetProcessEnd() {
+    return setField_ == _Fields.PROCESS_END;
+  }
+
+
+  public boolean isSetProcessUsers() {
+    return setField_ == _Fields.PROCESS_USERS;
   }
 
 

@@ -542,14 +542,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
             case 3: // OTHERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list184 = iprot.readListBegin();
-                  struct.others = new java.util.ArrayList<Request>(_list184.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem185;
-                  for (int _i186 = 0; _i186 < _list184.size; ++_i186)
+                  org.apache.thrift.protocol.TList _list232 = iprot.readListBegin();
+                  struct.others = new java.util.ArrayList<Request>(_list232.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem233;
+                  for (int _i234 = 0; _i234 < _list232.size; ++_i234)
                   {
-                    _elem185 = new Request();
-                    _elem185.read(iprot);
-                    struct.others.add(_elem185);
+                    _elem233 = new Request();
+                    _elem233.read(iprot);
+                    struct.others.add(_elem233);
                   }
                   iprot.readListEnd();
                 }
@@ -593,9 +593,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter187 : struct.others)
+            for (Request _iter235 : struct.others)
             {
-              _iter187.write(oprot);
+              _iter235.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -630,9 +630,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter188 : struct.others)
+          for (Request _iter236 : struct.others)
           {
-            _iter188.write(oprot);
+            _iter236.write(oprot);
           }
         }
       }
@@ -651,14 +651,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list189 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.others = new java.util.ArrayList<Request>(_list189.size);
-            @org.apache.thrift.annotation.Nullable Request _elem190;
-            for (int _i191 = 0; _i191 < _list189.size; ++_i191)
+            org.apache.thrift.protocol.TList _list237 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.others = new java.util.ArrayList<Request>(_list237.size);
+            @org.apache.thrift.annotation.Nullable Request _elem238;
+            for (int _i239 = 0; _i239 < _list237.size; ++_i239)
             {
-              _elem190 = new Request();
-              _elem190.read(iprot);
-              struct.others.add(_elem190);
+              _elem238 = new Request();
+              _elem238.read(iprot);
+              struct.others.add(_elem238);
             }
           }
           struct.setOthersIsSet(true);

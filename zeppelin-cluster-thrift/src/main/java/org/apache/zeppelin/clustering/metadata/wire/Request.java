@@ -441,14 +441,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
             case 2: // COMMANDS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list168 = iprot.readListBegin();
-                  struct.commands = new java.util.ArrayList<Command>(_list168.size);
-                  @org.apache.thrift.annotation.Nullable Command _elem169;
-                  for (int _i170 = 0; _i170 < _list168.size; ++_i170)
+                  org.apache.thrift.protocol.TList _list216 = iprot.readListBegin();
+                  struct.commands = new java.util.ArrayList<Command>(_list216.size);
+                  @org.apache.thrift.annotation.Nullable Command _elem217;
+                  for (int _i218 = 0; _i218 < _list216.size; ++_i218)
                   {
-                    _elem169 = new Command();
-                    _elem169.read(iprot);
-                    struct.commands.add(_elem169);
+                    _elem217 = new Command();
+                    _elem217.read(iprot);
+                    struct.commands.add(_elem217);
                   }
                   iprot.readListEnd();
                 }
@@ -485,9 +485,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter171 : struct.commands)
+          for (Command _iter219 : struct.commands)
           {
-            _iter171.write(oprot);
+            _iter219.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -514,9 +514,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter172 : struct.commands)
+        for (Command _iter220 : struct.commands)
         {
-          _iter172.write(oprot);
+          _iter220.write(oprot);
         }
       }
     }
@@ -530,14 +530,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         struct.id.read(iprot);
         struct.setIdIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list173 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.commands = new java.util.ArrayList<Command>(_list173.size);
-          @org.apache.thrift.annotation.Nullable Command _elem174;
-          for (int _i175 = 0; _i175 < _list173.size; ++_i175)
+          org.apache.thrift.protocol.TList _list221 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.commands = new java.util.ArrayList<Command>(_list221.size);
+          @org.apache.thrift.annotation.Nullable Command _elem222;
+          for (int _i223 = 0; _i223 < _list221.size; ++_i223)
           {
-            _elem174 = new Command();
-            _elem174.read(iprot);
-            struct.commands.add(_elem174);
+            _elem222 = new Command();
+            _elem222.read(iprot);
+            struct.commands.add(_elem222);
           }
         }
         struct.setCommandsIsSet(true);

@@ -439,14 +439,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
             case 1: // REQUESTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list176 = iprot.readListBegin();
-                  struct.requests = new java.util.ArrayList<Request>(_list176.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem177;
-                  for (int _i178 = 0; _i178 < _list176.size; ++_i178)
+                  org.apache.thrift.protocol.TList _list224 = iprot.readListBegin();
+                  struct.requests = new java.util.ArrayList<Request>(_list224.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem225;
+                  for (int _i226 = 0; _i226 < _list224.size; ++_i226)
                   {
-                    _elem177 = new Request();
-                    _elem177.read(iprot);
-                    struct.requests.add(_elem177);
+                    _elem225 = new Request();
+                    _elem225.read(iprot);
+                    struct.requests.add(_elem225);
                   }
                   iprot.readListEnd();
                 }
@@ -486,9 +486,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
         oprot.writeFieldBegin(REQUESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.requests.size()));
-          for (Request _iter179 : struct.requests)
+          for (Request _iter227 : struct.requests)
           {
-            _iter179.write(oprot);
+            _iter227.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -519,9 +519,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.requests.size());
-        for (Request _iter180 : struct.requests)
+        for (Request _iter228 : struct.requests)
         {
-          _iter180.write(oprot);
+          _iter228.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -540,14 +540,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list181 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.requests = new java.util.ArrayList<Request>(_list181.size);
-          @org.apache.thrift.annotation.Nullable Request _elem182;
-          for (int _i183 = 0; _i183 < _list181.size; ++_i183)
+          org.apache.thrift.protocol.TList _list229 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.requests = new java.util.ArrayList<Request>(_list229.size);
+          @org.apache.thrift.annotation.Nullable Request _elem230;
+          for (int _i231 = 0; _i231 < _list229.size; ++_i231)
           {
-            _elem182 = new Request();
-            _elem182.read(iprot);
-            struct.requests.add(_elem182);
+            _elem230 = new Request();
+            _elem230.read(iprot);
+            struct.requests.add(_elem230);
           }
         }
         struct.setRequestsIsSet(true);

@@ -926,13 +926,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
             case 7: // OWNERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list192 = iprot.readListBegin();
-                  struct.owners = new java.util.ArrayList<java.lang.String>(_list192.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem193;
-                  for (int _i194 = 0; _i194 < _list192.size; ++_i194)
+                  org.apache.thrift.protocol.TList _list240 = iprot.readListBegin();
+                  struct.owners = new java.util.ArrayList<java.lang.String>(_list240.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem241;
+                  for (int _i242 = 0; _i242 < _list240.size; ++_i242)
                   {
-                    _elem193 = iprot.readString();
-                    struct.owners.add(_elem193);
+                    _elem241 = iprot.readString();
+                    struct.owners.add(_elem241);
                   }
                   iprot.readListEnd();
                 }
@@ -1002,9 +1002,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldBegin(OWNERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
-            for (java.lang.String _iter195 : struct.owners)
+            for (java.lang.String _iter243 : struct.owners)
             {
-              oprot.writeString(_iter195);
+              oprot.writeString(_iter243);
             }
             oprot.writeListEnd();
           }
@@ -1063,9 +1063,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetOwners()) {
         {
           oprot.writeI32(struct.owners.size());
-          for (java.lang.String _iter196 : struct.owners)
+          for (java.lang.String _iter244 : struct.owners)
           {
-            oprot.writeString(_iter196);
+            oprot.writeString(_iter244);
           }
         }
       }
@@ -1100,13 +1100,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         }
         if (incoming.get(4)) {
           {
-            org.apache.thrift.protocol.TList _list197 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.owners = new java.util.ArrayList<java.lang.String>(_list197.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem198;
-            for (int _i199 = 0; _i199 < _list197.size; ++_i199)
+            org.apache.thrift.protocol.TList _list245 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.owners = new java.util.ArrayList<java.lang.String>(_list245.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem246;
+            for (int _i247 = 0; _i247 < _list245.size; ++_i247)
             {
-              _elem198 = iprot.readString();
-              struct.owners.add(_elem198);
+              _elem246 = iprot.readString();
+              struct.owners.add(_elem246);
             }
           }
           struct.setOwnersIsSet(true);

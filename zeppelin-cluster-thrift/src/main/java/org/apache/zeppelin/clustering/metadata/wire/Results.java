@@ -344,14 +344,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
             case 1: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list200 = iprot.readListBegin();
-                  struct.results = new java.util.ArrayList<Result>(_list200.size);
-                  @org.apache.thrift.annotation.Nullable Result _elem201;
-                  for (int _i202 = 0; _i202 < _list200.size; ++_i202)
+                  org.apache.thrift.protocol.TList _list248 = iprot.readListBegin();
+                  struct.results = new java.util.ArrayList<Result>(_list248.size);
+                  @org.apache.thrift.annotation.Nullable Result _elem249;
+                  for (int _i250 = 0; _i250 < _list248.size; ++_i250)
                   {
-                    _elem201 = new Result();
-                    _elem201.read(iprot);
-                    struct.results.add(_elem201);
+                    _elem249 = new Result();
+                    _elem249.read(iprot);
+                    struct.results.add(_elem249);
                   }
                   iprot.readListEnd();
                 }
@@ -383,9 +383,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter203 : struct.results)
+          for (Result _iter251 : struct.results)
           {
-            _iter203.write(oprot);
+            _iter251.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -411,9 +411,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter204 : struct.results)
+        for (Result _iter252 : struct.results)
         {
-          _iter204.write(oprot);
+          _iter252.write(oprot);
         }
       }
     }
@@ -424,14 +424,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list205 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.results = new java.util.ArrayList<Result>(_list205.size);
-          @org.apache.thrift.annotation.Nullable Result _elem206;
-          for (int _i207 = 0; _i207 < _list205.size; ++_i207)
+          org.apache.thrift.protocol.TList _list253 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.results = new java.util.ArrayList<Result>(_list253.size);
+          @org.apache.thrift.annotation.Nullable Result _elem254;
+          for (int _i255 = 0; _i255 < _list253.size; ++_i255)
           {
-            _elem206 = new Result();
-            _elem206.read(iprot);
-            struct.results.add(_elem206);
+            _elem254 = new Result();
+            _elem254.read(iprot);
+            struct.results.add(_elem254);
           }
         }
         struct.setResultsIsSet(true);

@@ -850,13 +850,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
             case 6: // ACTOR
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set160 = iprot.readSetBegin();
-                  struct.actor = new java.util.HashSet<java.lang.String>(2*_set160.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem161;
-                  for (int _i162 = 0; _i162 < _set160.size; ++_i162)
+                  org.apache.thrift.protocol.TSet _set208 = iprot.readSetBegin();
+                  struct.actor = new java.util.HashSet<java.lang.String>(2*_set208.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem209;
+                  for (int _i210 = 0; _i210 < _set208.size; ++_i210)
                   {
-                    _elem161 = iprot.readString();
-                    struct.actor.add(_elem161);
+                    _elem209 = iprot.readString();
+                    struct.actor.add(_elem209);
                   }
                   iprot.readSetEnd();
                 }
@@ -918,9 +918,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter163 : struct.actor)
+            for (java.lang.String _iter211 : struct.actor)
             {
-              oprot.writeString(_iter163);
+              oprot.writeString(_iter211);
             }
             oprot.writeSetEnd();
           }
@@ -973,9 +973,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter164 : struct.actor)
+          for (java.lang.String _iter212 : struct.actor)
           {
-            oprot.writeString(_iter164);
+            oprot.writeString(_iter212);
           }
         }
       }
@@ -1005,13 +1005,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
         }
         if (incoming.get(3)) {
           {
-            org.apache.thrift.protocol.TSet _set165 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.actor = new java.util.HashSet<java.lang.String>(2*_set165.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem166;
-            for (int _i167 = 0; _i167 < _set165.size; ++_i167)
+            org.apache.thrift.protocol.TSet _set213 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.actor = new java.util.HashSet<java.lang.String>(2*_set213.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem214;
+            for (int _i215 = 0; _i215 < _set213.size; ++_i215)
             {
-              _elem166 = iprot.readString();
-              struct.actor.add(_elem166);
+              _elem214 = iprot.readString();
+              struct.actor.add(_elem214);
             }
           }
           struct.setActorIsSet(true);

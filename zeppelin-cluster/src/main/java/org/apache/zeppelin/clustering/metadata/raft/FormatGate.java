@@ -6,16 +6,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
+import org.apache.zeppelin.clustering.metadata.state.LockRecords;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 
 /**
- * Fits this server's writes to {@link FirstFormat} before they are sent. A leader of that format
- * would reject them, together with all other writes of the same message. Thread safe.
+ * Fits this server's writes to {@link LockRecords} and {@link FirstFormat} before they are sent. A
+ * leader of an earlier format would reject them, together with all other writes of the same
+ * message. Thread safe.
  */
 final class FormatGate {
 
@@ -37,9 +40,15 @@ final class FormatGate {
 
   CompletableFuture<Result> commit(
       List<Command> commands, Function<List<Command>, CompletableFuture<Result>> send) {
-    if (!FirstFormat.applies(applied.state())
-        || CommandCheck.faultOf(commands).isPresent()
-        || FirstFormat.fits(commands)) {
+    if (!LockRecords.applies(applied.state()) || CommandCheck.faultOf(commands).isPresent()) {
+      return send.apply(commands);
+    }
+    if (commands.stream().anyMatch(LockRecords.TO_LOCK::translates)) {
+      List<Command> locks =
+          commands.stream().map(LockRecords.TO_LOCK::command).collect(Collectors.toList());
+      return commit(locks, send).thenApply(LockRecords.TO_TYPED::result);
+    }
+    if (!FirstFormat.applies(applied.state()) || FirstFormat.fits(commands)) {
       return send.apply(commands);
     }
     // This server may not have applied the higher format yet.

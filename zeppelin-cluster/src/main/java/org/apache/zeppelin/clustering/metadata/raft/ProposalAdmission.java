@@ -62,7 +62,7 @@ final class ProposalAdmission {
     if (CommandCheck.format(command) > agreed.number()) {
       // A server that supports only the present format would stop at the command.
       throw new MetadataException(
-          CommandCheck.format(command) == Format.TREE
+          CommandCheck.format(command) >= Format.TREE
               ? FirstFormat.OBSTACLE
               : "notes cannot be kept on the disks of the servers yet: this needs"
                   + " zeppelin.cluster.notes.storage=own on all servers, which must have been online at"

@@ -48,9 +48,14 @@ final class CommandBatch {
    */
   Result run(List<Command> commands) {
     for (int i = 0; i < commands.size(); i++) {
-      Result failure = run(commands.get(i));
+      Command command = commands.get(i);
+      Result failure = run(LockRecords.TO_TYPED.command(command));
       if (failure != null) {
-        return failure.setFailedCommand(i);
+        failure.setFailedCommand(i);
+        // The sender may support only the form that it has sent.
+        return LockRecords.TO_TYPED.translates(command)
+            ? LockRecords.TO_LOCK.result(failure)
+            : failure;
       }
     }
     return success;

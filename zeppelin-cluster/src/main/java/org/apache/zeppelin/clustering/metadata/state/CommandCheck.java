@@ -58,6 +58,9 @@ public final class CommandCheck {
 
   /** Returns the lowest {@link Format} of a log that may contain the command. */
   public static int format(Command command) {
+    if (LockRecords.TO_LOCK.translates(command)) {
+      return Format.RECORDS;
+    }
     if (command.isSetTree()) {
       return Format.TREE;
     }

@@ -29,6 +29,13 @@ public final class Keys {
   public static final String PATH_PREFIX = "path/";
   public static final String DRAFT_PREFIX = "draft/";
   public static final String FILE_PREFIX = "file/";
+  public static final String WARM_PREFIX = "warm/";
+  public static final String WARM_UP_PREFIX = "warm-up/";
+  public static final String WARM_OFFER_PREFIX = "warm-offer/";
+  public static final String LAST_USED_PREFIX = "last-used/";
+  public static final String IDLE_NOTICE_PREFIX = "idle-notice/";
+  public static final String PROCESS_END_PREFIX = "process-end/";
+  public static final String PROCESS_USERS_PREFIX = "process-users/";
 
   /** Content of Zeppelin's {@code helium.json}. */
   public static final String HELIUM_PACKAGES = HELIUM_PREFIX + "packages";
@@ -63,7 +70,14 @@ public final class Keys {
           Map.entry(STORE_PREFIX, EntryValue._Fields.STORE),
           Map.entry(PATH_PREFIX, EntryValue._Fields.PATH),
           Map.entry(DRAFT_PREFIX, EntryValue._Fields.PATH),
-          Map.entry(FILE_PREFIX, EntryValue._Fields.FILE));
+          Map.entry(FILE_PREFIX, EntryValue._Fields.FILE),
+          Map.entry(WARM_PREFIX, EntryValue._Fields.WARM),
+          Map.entry(WARM_UP_PREFIX, EntryValue._Fields.WARM_UP),
+          Map.entry(WARM_OFFER_PREFIX, EntryValue._Fields.WARM_OFFER),
+          Map.entry(LAST_USED_PREFIX, EntryValue._Fields.LAST_USED),
+          Map.entry(IDLE_NOTICE_PREFIX, EntryValue._Fields.IDLE_NOTICE),
+          Map.entry(PROCESS_END_PREFIX, EntryValue._Fields.PROCESS_END),
+          Map.entry(PROCESS_USERS_PREFIX, EntryValue._Fields.PROCESS_USERS));
 
   private Keys() {}
 
@@ -133,6 +147,9 @@ public final class Keys {
 
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
+    if (LockRecords.TO_LOCK.translates(key)) {
+      return Format.RECORDS;
+    }
     if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {
       return Format.TREE;
     }

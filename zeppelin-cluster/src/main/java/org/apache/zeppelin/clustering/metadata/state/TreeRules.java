@@ -239,10 +239,10 @@ final class TreeRules {
 
   /** Converts the entries after the format was raised. */
   void convert(int former) {
-    if (batch.format().number() <= Format.TREE) {
+    if (isShared()) {
       return;
     }
-    if (former == Format.TREE) {
+    if (Format.hasSharedTree(former)) {
       // The import into own storage gives each note its path again, together with its content.
       // If its file has not followed, the entry has the path for the import; none after a removal.
       for (Entry entry : entries(Keys.FILE_PREFIX)) {

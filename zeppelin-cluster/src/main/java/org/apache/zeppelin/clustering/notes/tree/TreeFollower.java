@@ -47,7 +47,7 @@ public final class TreeFollower implements MetadataListener {
   public boolean hasTree(MetadataView view) {
     return shared
         ? view.read(Keys.STORAGE_LISTED, Entry::getVersion).isPresent()
-        : view.format().number() != Format.TREE;
+        : !Format.hasSharedTree(view.format().number());
   }
 
   /** The path of a note in this server's list. */

@@ -46,8 +46,8 @@ public final class NotePaths {
     }
     MetadataView view = metadata.local();
     Map<String, String> paths = new HashMap<>();
-    // In format 4, the paths are still those of a shared storage.
-    if (view.format().number() != Format.TREE) {
+    // Until the format is raised, the paths are those of a shared storage.
+    if (!Format.hasSharedTree(view.format().number())) {
       view.notes().forEachStored(paths::put);
     }
     return paths;

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -204,6 +205,31 @@ public class FirstFormatTest {
         assertKnown(logged);
       }
     }
+  }
+
+  @Test
+  public void recordsOfProcessesAreSentAsLocksUntilTheirFormat() throws Exception {
+    Command mark = put(Keys.WARM_PREFIX + "k");
+    for (int format = 1; format <= Format.UNDERSTOOD; format++) {
+      apply(Commands.raise(format, "test"));
+      sent.clear();
+      send(mark, applied.state(), 0).join();
+      assertEquals(format < Format.RECORDS, sent.get(0).getPut().getValue().isSetLock());
+      assertEquals(sent, admitted(request(1, sent.get(0))).get(0).getCommands());
+      if (format < Format.RECORDS) {
+        assertThrows(MetadataException.class, () -> admitted(request(1, mark)));
+      }
+    }
+  }
+
+  @Test
+  public void theCallerGetsAConflictWithItsType() throws Exception {
+    InMemoryMetadata leader = new InMemoryMetadata(Format.TREE);
+    FormatGate gate = new FormatGate(applied, CompletableFuture::new, 0);
+    String key = Keys.WARM_PREFIX + "k";
+    gate.commit(List.of(put(key)), leader::commit).join();
+    Result conflict = gate.commit(List.of(EntryCommands.requireAbsent(key)), leader::commit).join();
+    assertEquals(put(key).getPut().getValue(), conflict.getCurrent().getValue());
   }
 
   @Test

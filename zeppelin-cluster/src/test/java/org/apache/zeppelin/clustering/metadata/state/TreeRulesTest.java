@@ -401,6 +401,16 @@ public class TreeRulesTest {
                 log.state.get(Keys.path(noteId)).orElseThrow().getValue().getPath().getPath()));
   }
 
+  @Test
+  public void aSharedTreeStaysUntilTheStorageChanges() {
+    begin(Format.TREE);
+    apply(EntryCommands.found("1", 0, "/x"));
+    apply(Commands.raise(Format.RECORDS, "test"));
+    assertEquals(Map.of("1", "/x"), paths());
+    apply(Commands.raise(Format.UNDERSTOOD, "test"));
+    assertEquals(Map.of(), paths());
+  }
+
   /** The import gives the notes their paths again. */
   @Test
   public void theChangeToOwnStorageEmptiesTheTreeAndKeepsThePermissions() {

@@ -36,11 +36,12 @@ public class NotePathsTest {
   /** The import has not copied these notes yet. */
   @Test
   public void thePathsOfASharedStorageAreNotListed() {
-    for (int format : List.of(Format.TREE, Format.UNDERSTOOD)) {
+    for (int format : List.of(Format.TREE, Format.RECORDS, Format.UNDERSTOOD)) {
       InMemoryMetadata metadata = new InMemoryMetadata(format);
       metadata.addNote("n", "/x");
       assertEquals(
-          format == Format.TREE ? Map.of() : Map.of("n", "/x"), new NotePaths(metadata).list());
+          format != Format.UNDERSTOOD ? Map.of() : Map.of("n", "/x"),
+          new NotePaths(metadata).list());
     }
   }
 }

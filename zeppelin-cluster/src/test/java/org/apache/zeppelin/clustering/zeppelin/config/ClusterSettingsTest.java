@@ -46,9 +46,9 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(5, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(7, ClusterSettings.read(configuration).metadata().format());
     set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(4, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(6, ClusterSettings.read(configuration).metadata().format());
   }
 
   @Test
