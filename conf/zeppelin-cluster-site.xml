@@ -555,6 +555,13 @@
       stopped after 40 s.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.interpreter.grace.ms</name>
+    <value>120000</value>
+    <description>How long, in milliseconds, runs wait for an interpreter process whose machine does not
+      answer. After this time, a run gets a new process, without the variables. Use the same value on
+      all servers.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.interpreter.keep.on.stop</name>
     <value>false</value>
     <description>If true, interpreter processes keep running when this server stops without a drain, and

@@ -56,7 +56,9 @@ struct ProcessDetails {
   /** The manager's wall clock when it stops the process, unless it is used. Absent without a limit. */
   31: optional i64 stopMillis,
   /** True if it has variables, but may be stopped for a start that waits for memory. */
-  32: optional bool evictable
+  32: optional bool evictable,
+  /** The work in the background for which the drain of its manager waits. */
+  40: optional string awaitedWork
 }
 
 /** An open note, as its owner sees it. */

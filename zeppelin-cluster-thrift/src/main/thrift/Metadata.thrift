@@ -85,6 +85,10 @@ struct ProcessEntry {
   15: optional map<string, set<string>> sessions,
   /** Set while STOPPING when it was lost: why, for whoever waits for what runs in it. */
   16: optional string lost,
+  /** True while its manager gets no answer from it, and keeps it. Needs format 6. */
+  17: optional bool silent,
+  /** The server on whose machine `pid` was started. Needs format 6. */
+  18: optional string launcher,
   /** What a %conf paragraph and the launcher have set for the process. */
   20: optional PropertyDiff properties
 }

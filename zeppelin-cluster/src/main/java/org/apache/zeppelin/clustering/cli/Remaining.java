@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -13,6 +14,7 @@ final class Remaining {
   private final long notes;
   private final long processes;
   private final long runs;
+  private final String awaited;
 
   /**
    * @param server an element of {@code GET servers}
@@ -23,6 +25,8 @@ final class Remaining {
     this.notes = left.get("notes").number();
     this.processes = left.get("processes").number();
     this.runs = left.get("runs").number();
+    this.awaited =
+        left.get("awaited").items().stream().map(Json::text).collect(Collectors.joining(", "));
   }
 
   boolean nothing() {
@@ -43,6 +47,8 @@ final class Remaining {
     if (runs > 0) {
       parts.add(Words.count(runs, "run"));
     }
-    return "draining" + (parts.isEmpty() ? "" : ", " + String.join(", ", parts) + " left");
+    return "draining"
+        + (parts.isEmpty() ? "" : ", " + String.join(", ", parts) + " left")
+        + (awaited.isEmpty() ? "" : "; waiting for " + Words.printable(awaited));
   }
 }

@@ -12,27 +12,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.Supervisor;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.IdleCalls;
-import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.CallFailure;
@@ -51,19 +49,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the processes that this server manages, warns their users, and stops the idle ones. Life
  * cycle: new, {@link #start started}, {@link #close closed}. Thread-safe; methods block.
- *
- * <p>A stop has three steps. Every server confirms that it has no run for the process, and holds
- * new ones back. The manager refuses all further runs, unless one has begun. Every server then
- * forgets the process and releases the runs, which get the next process.
  */
 public final class IdleProcesses implements IdleCalls, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IdleProcesses.class);
-
-  /** Shorter than the time for which a server waits for a request that it has forwarded. */
-  private static final long HOLD_MILLIS = 3_000;
-
-  private static final long ASK_MILLIS = 1_500;
 
   /** Two heartbeat intervals and the delivery of a third heartbeat. */
   private static final int REPORT_HEARTBEATS = 3;
@@ -72,7 +61,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private final Servers servers;
   private final Peers peers;
   private final InterpreterCluster cluster;
-  private final OwnProcesses own;
+  private final Supervisor own;
   private final LocalIdle local;
   private final IdleSettings settings;
   private final long reportMillis;
@@ -80,7 +69,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private final LongSupplier nanoTicker;
   private final IdleRecords records;
   private final ProcessEnds ends;
-  private final RunGate gate = new RunGate(HOLD_MILLIS);
+  private final Quieting quieting;
   private final IdleMetrics metrics = new IdleMetrics();
   private final Map<ProcessRef, Watched> watched = new HashMap<>();
   private final ScheduledExecutorService thread = DaemonThreads.scheduler("cluster-idle");
@@ -162,6 +151,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     this.records = new IdleRecords(metadata);
     this.ends = new ProcessEnds(metadata);
     this.staleLoadMillis = now();
+    this.quieting =
+        new Quieting(
+            servers, peers, cluster.runs(), local, ends, ref -> neededByNoteRuns().test(ref));
   }
 
   /**
@@ -171,13 +163,15 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   public void start(Supplier<Set<ProcessRef>> usedProcesses, Supplier<Set<String>> notes) {
     usedByNoteRuns = usedProcesses;
     runningNotes = notes;
+    cluster.checkUseWith(quieting);
     servers.details().add(this::addTo);
+    servers.details().add(quieting::addTo);
     long millis = settings.checkMillis;
     DaemonThreads.repeat(thread, this::check, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   public RunGate gate() {
-    return gate;
+    return quieting.gate();
   }
 
   public IdleRecords records() {
@@ -214,7 +208,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
 
   private synchronized List<Watched> observe() {
     Map<ProcessRef, Long> uses = new HashMap<>();
-    for (Entry entry : own.entries()) {
+    for (Entry entry : own.serving()) {
       ProcessRef ref = RunningProcess.of(entry).ref();
       update(ref, entry);
       uses.put(ref, own.uses(ref));
@@ -222,7 +216,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     watched.keySet().retainAll(uses.keySet());
     watched.values().stream()
         .filter(it -> !it.warm && local.hasVariables(it.process()))
-        .forEach(it -> ends.rememberUsers(it.entry, usageHere(it.ref, false)));
+        .forEach(it -> ends.rememberUsers(it.entry, quieting.usersHere(it.ref)));
     // An idle process needs no request to the leader: each further run changes its uses.
     boolean allIdle = watched.values().stream().allMatch(it -> it.clock.isIdle());
     Predicate<String> running = allIdle ? any -> false : running();
@@ -313,7 +307,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   /** Work in the background counts as a use. */
   private boolean isQuiet(Watched it) {
     it.clock.asked(now());
-    boolean works = it.warm ? warmWorks(it.process()) : local.worksInBackground(it.process(), true);
+    boolean works =
+        it.warm ? warmWorks(it.process()) : local.backgroundWork(it.process(), true).isPresent();
     if (works) {
       it.clock.used(now());
     }
@@ -323,11 +318,12 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   /** The jobs of a warm-up must not delay a real start. Only precode can have begun others. */
   boolean warmWorks(ProcessEntry process) {
     return WarmRules.hasPrecode(local.properties(process.getSettingId()))
-        && local.worksInBackground(process, false);
+        && local.backgroundWork(process, false).isPresent();
   }
 
   private void warn(Watched it) {
-    Optional<ProcessUsage> usage = isQuiet(it) ? unused(it, false) : Optional.empty();
+    Optional<ProcessUsage> usage =
+        isQuiet(it) ? quieting.usersIfUnused(it.entry, false) : Optional.empty();
     if (usage.isPresent()) {
       String text = it.limit.notice(it.process().getSettingName());
       IdleRecords.Message notice = new IdleRecords.Message(it.entry, text, usage.get());
@@ -335,92 +331,33 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
         LOGGER.info("Users of an idle process warned group={}", it.ref.getInterpreterGroupId());
         it.clock.warned(now());
       }
-    }
-  }
-
-  /**
-   * Asks all servers.
-   *
-   * @return who has used the process; empty if it is in use, or may be
-   */
-  private Optional<ProcessUsage> unused(Watched it, boolean hold) {
-    ProcessUsage all = askUsage(it.ref, hold);
-    all.addToNoteIds(it.process().getNoteId());
-    AtomicBoolean silent = new AtomicBoolean();
-    Map<String, ProcessUsage> others =
-        peers.callOthers(
-            servers.id(),
-            ASK_MILLIS,
-            client -> client.askUsage(it.ref, hold),
-            (server, e) -> {
-              LOGGER.info(
-                  "Use of a process unknown server={} process={}: {}",
-                  server,
-                  it.ref,
-                  e.getMessage());
-              silent.set(true);
-            });
-    for (ProcessUsage other : others.values()) {
-      all.setInUse(all.isInUse() || other.isInUse());
-      all.getNoteIds().addAll(other.getNoteIds());
-      all.getUserNames().addAll(other.getUserNames());
-    }
-    // A warm process must give way also while a server is down or has a former release.
-    if (all.isInUse() || (!it.warm && (silent.get() || neededByNoteRuns().test(it.ref)))) {
+    } else {
       it.clock.used(now());
-      return Optional.empty();
     }
-    return Optional.of(all);
   }
 
   private void stop(Watched it, boolean evicted) {
     // Without a lease, the stop could not be recorded, and the process may have another manager.
     servers.requireSession();
-    long uses = it.warm ? own.uses(it.ref) : it.clock.uses();
-    if (!isQuiet(it)) {
-      return;
-    }
     String why =
         "after "
             + IdleLimit.time(evicted ? it.clock.idleMillis(now()) : it.limit.stopMillis)
             + " without use"
             + (evicted ? ", because another start needed the room" : "");
-    Optional<Runnable> end = Optional.empty();
-    try {
-      end =
-          unused(it, true)
-              .filter(any -> !it.warm || WarmProcesses.isUnused(metadata.local(), it.entry))
-              .flatMap(usage -> own.beginStop(it.ref, uses, why, record(it, why, usage)));
-    } finally {
-      release(it.ref, end.isPresent());
-    }
-    if (end.isPresent()) {
+    // A warm process asks no server: it must give way also while one is down.
+    boolean stops =
+        it.warm
+            ? isQuiet(it) && cluster.warm().endIfUnused(it.ref, why)
+            : own.stopIfUnused(it.ref, StopCause.IDLE, why, it.clock.uses()).join();
+    if (stops) {
       watched.remove(it.ref);
       metrics.stopped(it.warm ? IdleMetrics.Kind.WARM : IdleMetrics.Kind.IDLE, evicted);
-      Runnable rest = end.get();
       loadChanges();
-      DaemonThreads.start(
-          "cluster-process-end",
-          () -> {
-            rest.run();
-            loadChanges();
-          });
+      metadata.latest();
+      own.afterStop(it.ref, this::loadChanges);
+    } else {
+      it.clock.used(now());
     }
-  }
-
-  private List<Command> record(Watched it, String why, ProcessUsage usage) {
-    return it.limit.variables
-        ? ends.record(it.entry, "it was stopped " + why, System.currentTimeMillis(), usage)
-        : List.of();
-  }
-
-  private void release(ProcessRef ref, boolean stopping) {
-    releaseRuns(ref, stopping);
-    peers.callOthers(
-        servers.id(),
-        ASK_MILLIS,
-        RpcCall.of(client -> client.releaseRuns(ref, stopping)),
-        (server, e) -> LOGGER.debug("Runs not released server={} process={}", server, ref, e));
   }
 
   private synchronized void publish() {
@@ -492,7 +429,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     try {
       return manager.equals(servers.id())
           ? keepProcess(ref)
-          : peers.callIdempotent(manager, HOLD_MILLIS, client -> client.keepProcess(ref));
+          : peers.callIdempotent(manager, Quieting.HOLD_MILLIS, client -> client.keepProcess(ref));
     } catch (TException e) {
       LOGGER.info("Process not kept process={}: {}", ref, CallFailure.reason(manager, e));
       throw new IOException(
@@ -507,42 +444,18 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
 
   @Override
   public ProcessUsage askUsage(ProcessRef process, boolean hold) {
-    String group = process.getInterpreterGroupId();
-    // In the order in which a paragraph passes them.
-    boolean inUse =
-        (hold && !gate.hold(group))
-            || local.hasJobs(group)
-            || cluster.runs().counts().containsKey(group);
-    if (hold && inUse) {
-      gate.release(group);
-    }
-    return usageHere(process, inUse);
-  }
-
-  private ProcessUsage usageHere(ProcessRef process, boolean inUse) {
-    String group = process.getInterpreterGroupId();
-    ProcessRuns runs = cluster.runs().ofProcesses();
-    ProcessUsage usage =
-        new ProcessUsage(inUse, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
-    ends.addUsers(process, usage);
-    return usage;
+    return quieting.usageHere(process, hold);
   }
 
   @Override
   public void releaseRuns(ProcessRef process, boolean stopping) {
-    try {
-      if (stopping) {
-        local.forget(process);
-      }
-    } finally {
-      gate.release(process.getInterpreterGroupId());
-    }
+    quieting.releaseHere(process, stopping);
   }
 
   @Override
   public synchronized void evictProcess(ProcessRef process) {
     try {
-      own.entries().stream()
+      own.serving().stream()
           .filter(entry -> RunningProcess.of(entry).ref().equals(process))
           .findAny()
           .map(entry -> update(process, entry))

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.idle;
 
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
@@ -21,9 +22,10 @@ public interface LocalIdle {
   boolean hasVariables(ProcessEntry process);
 
   /**
-   * True if the process has work of Spark without a paragraph, or is silent. Blocks up to 3 s.
+   * Names the work of Spark without a paragraph; a silent process counts as working. Blocks up to 3
+   * s.
    *
    * @param cautious true if a process of Spark or Python that does not tell counts as working
    */
-  boolean worksInBackground(ProcessEntry process, boolean cautious);
+  Optional<String> backgroundWork(ProcessEntry process, boolean cautious);
 }

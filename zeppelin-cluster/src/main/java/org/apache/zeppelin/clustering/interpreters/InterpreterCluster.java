@@ -4,17 +4,16 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
@@ -24,6 +23,7 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /**
@@ -34,14 +34,18 @@ public final class InterpreterCluster implements AutoCloseable {
 
   private static final int REMEMBERED_EVENT_SENDERS = 10_000;
   private static final int REMEMBERED_LOSSES = 1_000;
+  private static final int REMEMBERED_GROUPS = 1_000;
+  private static final int REMEMBERED_RUNS_OF_GROUP = 10_000;
+  private static final long TICK_MILLIS = 2_000;
 
   private final Metadata metadata;
   private final Servers servers;
   private final ProcessDirectory processes;
   private final ProcessMetrics metrics;
   private final PendingConf conf;
-  private final ManagedProcesses managed;
-  private final ProcessManager manager;
+  private final Supervisor supervisor;
+  private final ProcessStarts starts;
+  private final Homecoming homecoming;
   private final OlderProcesses older;
   private final ProcessImport imports;
   private final ServerChoice choice;
@@ -53,9 +57,10 @@ public final class InterpreterCluster implements AutoCloseable {
   private final EventRelay events;
   private final InterpreterRpc rpc;
   private final RemovedNotes removedNotes;
-  private final ProcessChecks checks;
+  private final ProcessChanges listener;
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-checks");
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
-  private volatile Supplier<Set<ProcessRef>> usedByRuns = Set::of;
+  private volatile UseCheck useCheck;
   private Watch registered;
   private Watch removals;
 
@@ -79,7 +84,7 @@ public final class InterpreterCluster implements AutoCloseable {
     this.servers = servers;
     String id = servers.id();
     long callMillis = settings.callTimeoutMillis();
-    long closeMillis = settings.closeTimeoutMillis();
+
     Peers peers = new Peers(metadata, clients);
     KeyChanges changes = new KeyChanges();
     this.processes = new ProcessDirectory(metadata, peers, id);
@@ -87,30 +92,17 @@ public final class InterpreterCluster implements AutoCloseable {
 
     // Processes that this server manages.
     this.metrics = new ProcessMetrics(nanoTicker);
-    this.managed = new ManagedProcesses(id);
+    ProcessRuns recent = new ProcessRuns(REMEMBERED_GROUPS, REMEMBERED_RUNS_OF_GROUP);
     TerminationBroadcaster terminations =
         new TerminationBroadcaster(id, peers, local.groups(), callMillis);
-    EntryChanges entries = new EntryChanges(metadata, managed);
-    this.manager =
-        new ProcessManager(
-            metadata,
-            servers,
-            managed,
-            entries,
-            retryingWriter,
-            terminations,
-            executor,
-            closeMillis);
-    ProcessLauncher launcher =
-        new ProcessLauncher(metadata, servers, local, managed, entries, manager, metrics.starts());
-    ProcessSuccession succession =
-        new ProcessSuccession(
-            metadata, servers, local, managed, manager, entries, executor, metrics);
+    Effects effects = new Effects(metadata, local, terminations, recent, () -> useCheck);
+    this.supervisor =
+        new Supervisor(metadata, servers, effects, executor, settings, metrics, nanoTicker);
+    ProcessLauncher launcher = new ProcessLauncher(metadata, local, supervisor, metrics.starts());
     this.older =
         new OlderProcesses(
-            metadata, peers, manager, changes, executor, settings.stopTimeoutMillis(), nanoTicker);
-
-    this.imports = new ProcessImport(metadata, servers, succession, settings.startTimeoutMillis());
+            metadata, peers, supervisor, changes, settings.stopTimeoutMillis(), nanoTicker);
+    this.imports = new ProcessImport(metadata, servers, supervisor, settings.startTimeoutMillis());
 
     // Processes of all servers.
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
@@ -118,7 +110,7 @@ public final class InterpreterCluster implements AutoCloseable {
     this.choice =
         new ServerChoice(
             new Candidates(servers), placement, settings, nanoTicker, metrics, waiting);
-    ProcessStarts starts =
+    this.starts =
         new ProcessStarts(
             metadata,
             servers,
@@ -132,58 +124,51 @@ public final class InterpreterCluster implements AutoCloseable {
             retryingWriter);
     this.finder =
         new ProcessFinder(
-            metadata,
-            servers,
-            peers,
-            managed,
-            succession,
-            starts,
-            local,
-            changes,
-            settings,
-            nanoTicker);
+            metadata, servers, peers, supervisor, starts, local, changes, settings, nanoTicker);
     this.losses =
         new LossDiagnosis(metadata, finder, REMEMBERED_LOSSES, changes, callMillis, nanoTicker);
     this.use =
         new ProcessUse(
-            metadata, servers, peers, managed, manager, terminations, finder, settings, nanoTicker);
-    this.runs = new RunRegistry(metadata, id, peers, managed, use, callMillis);
-    servers.details().add(new ProcessReport(managed, runs.ofProcesses(), nanoTicker)::addTo);
+            metadata, servers, peers, supervisor, terminations, finder, settings, nanoTicker);
+    this.runs = new RunRegistry(metadata, id, peers, supervisor, use, recent, callMillis);
+    servers.details().add(details -> supervisor.addTo(details, recent));
     this.control =
-        new ProcessControl(
-            metadata, servers, peers, conf, use, managed, manager, runs, settings, nanoTicker);
+        new ProcessControl(metadata, servers, peers, conf, use, supervisor, runs, settings, local);
+    this.homecoming = new Homecoming(metadata, servers, local, control);
     this.events = new EventRelay(peers, id, callMillis);
 
     // Calls, changes and checks to which this server reacts.
     EventInbox inbox = new EventInbox(events, REMEMBERED_EVENT_SENDERS);
     this.rpc =
         new InterpreterRpc(
-            metadata, id, launcher, succession, managed, use, control, runs, inbox, local.groups());
+            metadata, id, launcher, supervisor, use, control, runs, inbox, local.groups());
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
-    this.checks =
-        new ProcessChecks(
-            metadata,
-            servers,
-            local,
-            managed,
-            manager,
-            succession,
-            starts,
-            changes,
-            losses,
-            closeMillis,
-            executor);
+    this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses);
   }
 
   /**
    * Starts to follow the log and to report processes. Call before this server's session is opened.
    */
   public void start() {
-    registered = metadata.watch(checks);
+    registered = metadata.watch(listener);
     removals = metadata.watch(removedNotes);
-    servers.heartbeats().reportProcesses(managed::alive);
+    servers.heartbeats().reportProcesses(supervisor::alive);
     servers.heartbeats().reportRuns(runs::counts);
-    checks.start(warm());
+    servers.addListener(
+        new SessionListener() {
+          @Override
+          public void onSessionOpened(String session) {
+            DaemonThreads.offer(timer, InterpreterCluster.this::tick);
+          }
+        });
+    DaemonThreads.repeat(timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    supervisor.tick();
+    starts.deleteUnusedClaims();
+    warm().deleteVoid();
+    DaemonThreads.offer(executor, homecoming::check);
   }
 
   /** Handles the calls of other servers. */
@@ -332,12 +317,12 @@ public final class InterpreterCluster implements AutoCloseable {
 
   /** True while this server stops the group's process. */
   public boolean isStopping(String interpreterGroupId) {
-    return managed.get(interpreterGroupId).filter(ManagedProcess::stopping).isPresent();
+    return supervisor.isStopping(interpreterGroupId);
   }
 
   /** The processes that this server manages. */
-  public OwnProcesses own() {
-    return new OwnProcesses(managed, manager);
+  public Supervisor own() {
+    return supervisor;
   }
 
   /** Sets what stops other processes when no server has room for a start. */
@@ -345,9 +330,9 @@ public final class InterpreterCluster implements AutoCloseable {
     choice.use(room);
   }
 
-  /** Sets the source of the processes whose variables the runs of whole notes may still need. */
-  public void keepForRuns(Supplier<Set<ProcessRef>> used) {
-    usedByRuns = used;
+  /** Sets what is asked before a process stops as unused. Call before the first drain. */
+  public void checkUseWith(UseCheck check) {
+    useCheck = check;
   }
 
   /**
@@ -356,21 +341,20 @@ public final class InterpreterCluster implements AutoCloseable {
    *
    * @param all true to hand over also processes in use, which keep running
    * @return how many processes this server still manages
-   * @throws MetadataException when the leader does not report what runs
    */
   public int giveAway(Drain drain, boolean all) {
-    return control.giveAway(drain, all, usedByRuns.get());
+    return control.giveAway(drain, all);
   }
 
   /** Stops the processes that this server manages, as Zeppelin does when it stops. */
   public void stopAll() {
-    manager.stopAll();
+    supervisor.stopAll();
   }
 
   @Override
   public void close() {
     events.close();
-    checks.close();
+    timer.shutdownNow();
     if (registered != null) {
       registered.close();
       removals.close();

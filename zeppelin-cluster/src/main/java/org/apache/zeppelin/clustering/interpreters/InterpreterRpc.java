@@ -31,8 +31,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   private final Metadata metadata;
   private final String serverId;
   private final ProcessLauncher launcher;
-  private final ProcessSuccession succession;
-  private final ManagedProcesses managed;
+  private final Supervisor supervisor;
   private final ProcessUse use;
   private final ProcessControl control;
   private final RunRegistry runs;
@@ -43,8 +42,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       Metadata metadata,
       String serverId,
       ProcessLauncher launcher,
-      ProcessSuccession succession,
-      ManagedProcesses managed,
+      Supervisor supervisor,
       ProcessUse use,
       ProcessControl control,
       RunRegistry runs,
@@ -53,8 +51,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     this.metadata = metadata;
     this.serverId = serverId;
     this.launcher = launcher;
-    this.succession = succession;
-    this.managed = managed;
+    this.supervisor = supervisor;
     this.use = use;
     this.control = control;
     this.runs = runs;
@@ -104,7 +101,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
 
   @Override
   public void checkProcess(ProcessRef process) throws TException {
-    managed.require(process);
+    supervisor.check(process);
   }
 
   @Override
@@ -147,7 +144,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   @Override
   public void takeProcess(ProcessRef process, long version) throws TException {
     try {
-      succession.take(process, version);
+      control.take(process, version);
     } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
     }

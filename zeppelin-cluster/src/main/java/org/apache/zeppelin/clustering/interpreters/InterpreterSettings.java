@@ -12,6 +12,7 @@ public final class InterpreterSettings {
   private final long placementWaitMillis;
   private final long placementRecheckMillis;
   private final long closeTimeoutMillis;
+  private final long graceMillis;
 
   /**
    * @param startTimeoutMillis time limit for the start of a process; longer than Zeppelin's launch
@@ -20,18 +21,21 @@ public final class InterpreterSettings {
    * @param placementWaitMillis how long a start waits while all servers are over their thresholds
    * @param placementRecheckMillis interval at which a waiting start checks the servers again
    * @param closeTimeoutMillis how long the interpreters of a process may take to close
+   * @param graceMillis how long runs wait for a process that does not answer
    */
   public InterpreterSettings(
       long startTimeoutMillis,
       long callTimeoutMillis,
       long placementWaitMillis,
       long placementRecheckMillis,
-      long closeTimeoutMillis) {
+      long closeTimeoutMillis,
+      long graceMillis) {
     this.startTimeoutMillis = startTimeoutMillis;
     this.callTimeoutMillis = callTimeoutMillis;
     this.placementWaitMillis = placementWaitMillis;
     this.placementRecheckMillis = placementRecheckMillis;
     this.closeTimeoutMillis = closeTimeoutMillis;
+    this.graceMillis = graceMillis;
   }
 
   public long startTimeoutMillis() {
@@ -52,6 +56,10 @@ public final class InterpreterSettings {
 
   public long closeTimeoutMillis() {
     return closeTimeoutMillis;
+  }
+
+  public long graceMillis() {
+    return graceMillis;
   }
 
   /** Time limit for calls that close a session or stop a process. */

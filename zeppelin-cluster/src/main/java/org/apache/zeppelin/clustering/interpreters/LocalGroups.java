@@ -7,6 +7,9 @@ public interface LocalGroups {
   /** Updates the manager of a process that keeps running. */
   void moved(RunningProcess process);
 
+  /** Breaks the connections to a process that does not answer. Runs then wait; other calls fail. */
+  void silent(String interpreterGroupId, long epoch);
+
   /** Removes this server's interpreter group up to that epoch. Does not stop the process. */
   void forget(String interpreterGroupId, long epoch, String reason);
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.probe.Probe;
 
 /** Starts and stops interpreter processes through this server's Zeppelin. Thread-safe. */
 public interface LocalInterpreters {
@@ -37,8 +38,11 @@ public interface LocalInterpreters {
   /** False if the process should run on this host but its pid belongs to another process. */
   boolean plausible(ProcessEntry process);
 
-  /** True if this server can reach the process and so could manage it. Blocks. */
-  boolean reachable(ProcessEntry process);
+  /** Checks the pid and the address of a process that this server does not manage. Blocks. */
+  Probe.Outcome probe(ProcessEntry process);
+
+  /** False if this machine has no such process under its pid, whatever its address is. */
+  boolean runsHere(ProcessEntry process);
 
   /**
    * Checks that this server can connect to a process that another server manages.

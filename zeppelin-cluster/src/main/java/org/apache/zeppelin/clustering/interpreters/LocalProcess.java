@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
+import org.apache.zeppelin.clustering.probe.Probe;
 
 /** An interpreter process that this server started or took over. Thread-safe. */
 public interface LocalProcess {
@@ -21,7 +22,8 @@ public interface LocalProcess {
   /** True if an administrator started the process and the setting only names its address. */
   boolean existing();
 
-  boolean alive();
+  /** Checks whether the process lives. Without a pid, this can block for a second. */
+  Probe.Outcome probe();
 
   /** Differences between the properties at the launch and those of the interpreter setting. */
   PropertyDiff properties();

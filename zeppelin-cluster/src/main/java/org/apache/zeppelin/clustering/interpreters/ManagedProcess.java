@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
@@ -30,12 +30,9 @@ final class ManagedProcess {
   /** How long calls wait for the answer of a server that was asked to take the process over. */
   private static final long HAND_OVER_MILLIS = 1_000;
 
-  /** How long it can take to end a process whose interpreters are closed. */
-  private static final long END_MILLIS = 10_000;
-
   private final LocalProcess process;
   private final long closeMillis;
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
   private final Map<String, Set<String>> classesBySession = new HashMap<>();
   private final Set<String> certain = new HashSet<>();
 
@@ -44,22 +41,20 @@ final class ManagedProcess {
 
   private final Set<String> closing = new HashSet<>();
   private final Object sessionsLock = new Object();
-  private final Object entryLock = new Object();
-  private volatile Entry entry;
-  private volatile boolean stopping;
-  private long runsBegun;
+  private final Supplier<Entry> written;
   private boolean offered;
   private boolean answerPending;
 
   /**
    * Starts with the sessions in the entry. Some of their interpreters may not have been created.
    *
+   * @param written returns the entry as this server last wrote it
    * @param closeMillis how long to wait for interpreters that are being closed
    */
-  ManagedProcess(LocalProcess process, Entry entry, long closeMillis) {
+  ManagedProcess(LocalProcess process, Entry entry, Supplier<Entry> written, long closeMillis) {
     this.closeMillis = closeMillis;
     this.process = process;
-    this.entry = entry;
+    this.written = written;
     if (entry.getValue().getProcess().isSetSessions()) {
       entry
           .getValue()
@@ -69,17 +64,11 @@ final class ManagedProcess {
     }
   }
 
-  /** A change of the metadata entry. */
-  @FunctionalInterface
-  interface Change {
-    /** Commits the change and returns the entry after it. */
-    Entry of(Entry before) throws StaleException;
-  }
-
   /** Stores in the metadata which interpreters are in the process. */
   @FunctionalInterface
   interface Record {
-    void write(Map<String, Set<String>> classesBySession) throws StaleException;
+    void write(Map<String, Set<String>> classesBySession)
+        throws StaleException, UnavailableException;
   }
 
   /** Asks another server to become the manager of the process. */
@@ -93,76 +82,8 @@ final class ManagedProcess {
     return process;
   }
 
-  /** The entry as this server last wrote it. */
-  Entry entry() {
-    return entry;
-  }
-
-  /** Applies one change at a time, each to the result of the last one. */
-  void change(Change change) throws StaleException {
-    synchronized (entryLock) {
-      entry = change.of(entry);
-    }
-  }
-
-  /** Uses the entry as it is in the metadata now. */
-  void refresh(Entry now) {
-    synchronized (entryLock) {
-      entry = now;
-    }
-  }
-
-  void refresh(Entry now, Predicate<Entry> isEarlier) {
-    synchronized (entryLock) {
-      entry = isEarlier.test(entry) ? now : entry;
-    }
-  }
-
-  String interpreterGroupId() {
-    return entry.getValue().getProcess().getInterpreterGroupId();
-  }
-
-  long epoch() {
-    return entry.getEpoch();
-  }
-
-  /** True only for the first caller. */
-  synchronized boolean beginStop() {
-    boolean first = !stopping;
-    stopping = true;
-    return first;
-  }
-
-  /**
-   * Like {@link #beginStop()}, but false if a run has begun meanwhile.
-   *
-   * @param runsBefore what {@link #runsBegun} returned when nothing ran in the process
-   */
-  synchronized boolean beginStop(long runsBefore) {
-    return runsBegun == runsBefore && beginStop();
-  }
-
-  boolean stopping() {
-    return stopping;
-  }
-
-  void ended() {
-    ended.complete(null);
-  }
-
-  /** Waits for the end of a stop, but not longer than a stop takes. Ignores interrupts. */
-  void awaitEnd() {
-    ended.copy().completeOnTimeout(null, closeMillis + END_MILLIS, TimeUnit.MILLISECONDS).join();
-  }
-
-  /** Counts a run that a server is about to send to the process. */
-  synchronized void runBegins() {
-    runsBegun++;
-  }
-
-  /** How many runs have begun since this server became the manager. */
-  synchronized long runsBegun() {
-    return runsBegun;
+  private String interpreterGroupId() {
+    return written.get().getValue().getProcess().getInterpreterGroupId();
   }
 
   /**
@@ -191,7 +112,8 @@ final class ManagedProcess {
   }
 
   /** Also records the classes that the caller creates next. The caller must hold the lock. */
-  private void recordSession(InterpreterParam param, Record record) throws StaleException {
+  private void recordSession(InterpreterParam param, Record record)
+      throws StaleException, UnavailableException {
     String session = param.getSessionId();
     Set<String> added = new HashSet<>(Set.of(param.getClassName()));
     if (param.isSetSessionClasses()) {
@@ -215,7 +137,7 @@ final class ManagedProcess {
     long version;
     synchronized (sessionsLock) {
       record.write(sessions());
-      version = entry.getVersion();
+      version = written.get().getVersion();
       offered = true;
       answerPending = true;
     }
@@ -325,14 +247,14 @@ final class ManagedProcess {
   }
 
   /**
-   * Closes the interpreters of all sessions, after {@link #beginStop}. Reads them from the entry,
-   * because a call to a process that hangs may hold the lock of the sessions.
+   * Closes the interpreters of all sessions, during a stop. Reads them from the entry, because a
+   * call to a process that hangs may hold the lock of the sessions.
    *
    * @param cancelRuns called first
    * @throws IllegalStateException if an interpreter has failed, or was not closed in time
    */
   void closeSessions(Runnable cancelRuns) {
-    ProcessEntry now = entry.getValue().getProcess();
+    ProcessEntry now = written.get().getValue().getProcess();
     closeInTime(cancelRuns, now.isSetSessions() ? now.getSessions() : Map.of());
   }
 

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
@@ -19,25 +18,22 @@ public final class OlderProcesses {
 
   private final Metadata metadata;
   private final Peers peers;
-  private final ProcessManager manager;
+  private final Supervisor supervisor;
   private final KeyChanges changes;
-  private final Executor executor;
   private final long waitMillis;
   private final LongSupplier nanoTicker;
 
   OlderProcesses(
       Metadata metadata,
       Peers peers,
-      ProcessManager manager,
+      Supervisor supervisor,
       KeyChanges changes,
-      Executor executor,
       long waitMillis,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.peers = peers;
-    this.manager = manager;
+    this.supervisor = supervisor;
     this.changes = changes;
-    this.executor = executor;
     this.waitMillis = waitMillis;
     this.nanoTicker = nanoTicker;
   }
@@ -47,7 +43,7 @@ public final class OlderProcesses {
    * setting. Does not wait.
    */
   public void stopOwn(String settingId, long version) {
-    executor.execute(() -> manager.stopOlder(settingId, version));
+    supervisor.stopOlder(settingId, version);
   }
 
   /**

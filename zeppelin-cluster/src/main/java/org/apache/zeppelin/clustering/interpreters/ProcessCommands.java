@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
 /**
  * Creates the metadata commands for each step in the life of an interpreter process. A change
@@ -47,51 +49,53 @@ public final class ProcessCommands {
         start(request, server, session));
   }
 
-  /** Turns the claim into the entry of a running process. The epoch stays the same. */
-  public static List<Command> running(
-      Entry claim, String manager, String session, LocalProcess process, long startTimeMillis) {
-    ProcessEntry entry = claim.getValue().getProcess().deepCopy();
-    entry.setState(ProcessState.RUNNING);
-    entry.setManager(manager);
-    entry.setManagerSession(session);
-    entry.setHost(process.host());
-    entry.setPort(process.port());
-    entry.setPid(process.pid());
-    entry.setStartTimeMillis(startTimeMillis);
-    entry.setExisting(process.existing());
-    entry.setProperties(process.properties());
-    return List.of(
-        EntryCommands.requireSession(session),
-        PendingConf.taken(entry.getInterpreterGroupId()),
-        replace(claim, entry));
+  static ProcessRef ref(Entry entry) {
+    return new ProcessRef(entry.getValue().getProcess().getInterpreterGroupId(), entry.getEpoch());
+  }
+
+  /** The change that turns a claim into the entry of a running process. */
+  static Consumer<ProcessEntry> address(
+      MetadataView view, LocalProcess process, long startTimeMillis) {
+    boolean namesLauncher = process.pid() != 0 && view.format().number() >= Format.RECORDS;
+    return entry ->
+        entry
+            .setState(ProcessState.RUNNING)
+            .setHost(process.host())
+            .setPort(process.port())
+            .setPid(process.pid())
+            .setLauncher(namesLauncher ? entry.getManager() : null)
+            .setStartTimeMillis(startTimeMillis)
+            .setExisting(process.existing())
+            .setProperties(process.properties());
+  }
+
+  /**
+   * Replaces this version of the entry by its new value, for the manager that the value names. A
+   * new manager also gets the mark of a warm process.
+   */
+  static List<Command> write(MetadataView view, Entry next) {
+    ProcessEntry value = next.getValue().getProcess();
+    List<Command> commands = new ArrayList<>();
+    commands.add(EntryCommands.requireSession(value.getManagerSession()));
+    commands.add(replace(next, value));
+    view.get(next.getKey())
+        .ifPresent(
+            before -> {
+              ProcessEntry old = before.getValue().getProcess();
+              if (old.getState() == ProcessState.STARTING) {
+                commands.add(PendingConf.taken(value.getInterpreterGroupId()));
+              }
+              if (!old.getManagerSession().equals(value.getManagerSession())) {
+                WarmProcesses.passedOn(view, before, value).ifPresent(commands::add);
+              }
+            });
+    return commands;
   }
 
   /** Marks the process as stopping, so that no server attaches to it any more. */
   public static List<Command> stopping(Entry running, String session) {
-    return change(running, session, entry -> entry.setState(ProcessState.STOPPING));
-  }
-
-  /** Marks the process as stopping, and stores the reason for the runs that fail with it. */
-  public static List<Command> lost(Entry running, String reason, String session) {
-    return change(running, session, entry -> entry.setState(ProcessState.STOPPING).setLost(reason));
-  }
-
-  /**
-   * Changes the manager of the process, or its session. The process and its epoch stay the same.
-   */
-  public static List<Command> managedBy(Entry running, String server, String session) {
-    return change(running, session, entry -> entry.setManager(server).setManagerSession(session));
-  }
-
-  /** Stores which interpreters are in the process. */
-  public static List<Command> sessions(
-      Entry running, Map<String, Set<String>> classesBySession, String session) {
-    return change(running, session, entry -> entry.setSessions(classesBySession));
-  }
-
-  /** Stores the address of the web page that the process serves. */
-  public static List<Command> webUrl(Entry running, String url, String session) {
-    return change(running, session, entry -> entry.setWebUrl(url));
+    ProcessEntry value = running.getValue().getProcess().deepCopy().setState(ProcessState.STOPPING);
+    return List.of(EntryCommands.requireSession(session), replace(running, value));
   }
 
   /** Replaces the user and the note for which a warm process was started. Any server may. */
@@ -103,12 +107,6 @@ public final class ProcessCommands {
   /** Deletes the entry if it still has this version. */
   public static List<Command> remove(Entry entry) {
     return List.of(EntryCommands.remove(entry.getKey(), entry.getVersion()));
-  }
-
-  private static List<Command> change(Entry before, String session, Consumer<ProcessEntry> change) {
-    ProcessEntry entry = before.getValue().getProcess().deepCopy();
-    change.accept(entry);
-    return List.of(EntryCommands.requireSession(session), replace(before, entry));
   }
 
   private static Command replace(Entry entry, ProcessEntry value) {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessConnector implements TunnelTargets, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessConnector.class);
-  private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
   private static final long PAUSE_MILLIS = 50;
   private static final long APPLY_MILLIS = 1_000;
 
@@ -106,7 +106,7 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
       }
       boolean nobodyThere = failure == null;
       if (nobodyThere && tls == ProcessTls.PREFER) {
-        return ProcessConnection.inClear(inClear(host, port));
+        return inClear(host, port);
       }
       long patience = nobodyThere ? RETURN_MILLIS : patienceMillis;
       long waited = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - begin);
@@ -157,12 +157,13 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
     tunnels.close();
   }
 
-  private static Socket inClear(String host, int port) throws IOException {
+  /** Connects directly, without TLS. */
+  public static ProcessConnection inClear(String host, int port) throws IOException {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
       socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
-      return socket;
+      return ProcessConnection.inClear(socket);
     } catch (IOException e) {
       socket.close();
       throw e;

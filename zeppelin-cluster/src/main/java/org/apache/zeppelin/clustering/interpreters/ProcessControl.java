@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -28,16 +28,13 @@ import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stops and moves interpreter processes at the request of an administrator, whichever server
- * manages them, and those of this server while it is drained. Thread-safe, except for {@link
- * #giveAway}; methods block.
+ * manages them, and those of this server while it is drained. Thread-safe; methods block.
  *
  * <p>The public methods throw {@link ServerChangeException} if the state of the process does not
  * allow the request.
@@ -45,21 +42,17 @@ import org.slf4j.LoggerFactory;
 public final class ProcessControl {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessControl.class);
-  // Two heartbeat intervals and the delivery of a third heartbeat.
-  private static final long QUIET_MILLIS = 3_000;
-  private static final String DRAIN_REASON = "this server is being drained";
 
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
   private final PendingConf conf;
   private final ProcessUse use;
-  private final ManagedProcesses managed;
-  private final ProcessManager manager;
+  private final Supervisor supervisor;
   private final RunRegistry runs;
-  private final QuietProcesses quiet = new QuietProcesses(QUIET_MILLIS);
+
   private final InterpreterSettings settings;
-  private final LongSupplier nanoTicker;
+  private final LocalInterpreters local;
 
   ProcessControl(
       Metadata metadata,
@@ -67,23 +60,19 @@ public final class ProcessControl {
       Peers peers,
       PendingConf conf,
       ProcessUse use,
-      ManagedProcesses managed,
-      ProcessManager manager,
+      Supervisor supervisor,
       RunRegistry runs,
       InterpreterSettings settings,
-      LongSupplier nanoTicker) {
+      LocalInterpreters local) {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
     this.conf = conf;
     this.use = use;
-    this.managed = managed;
-    this.manager = manager;
+    this.supervisor = supervisor;
     this.runs = runs;
     this.settings = settings;
-    this.nanoTicker = nanoTicker;
-    // The idle time counts only while this server checks the processes.
-    servers.addDrainListener(drain -> quiet.forget());
+    this.local = local;
   }
 
   /**
@@ -144,7 +133,7 @@ public final class ProcessControl {
     return entry.map(before -> before.getValue().getProcess());
   }
 
-  private void move(RunningProcess process, String server) throws IOException {
+  void move(RunningProcess process, String server) throws IOException {
     try {
       if (process.manager().equals(servers.id())) {
         moveHere(process.ref(), server);
@@ -179,7 +168,7 @@ public final class ProcessControl {
    * @throws RefusedException if the process cannot be handed over now; the message gives the reason
    */
   void moveHere(ProcessRef ref, String server) throws TException {
-    ManagedProcess process = managed.require(ref);
+    ManagedProcess process = supervisor.require(ref);
     if (process.process().existing()) {
       throw new RefusedException(
           "an administrator started it, so it reports to the server that the administrator chose");
@@ -198,14 +187,51 @@ public final class ProcessControl {
   }
 
   private void offer(ManagedProcess process, ProcessRef ref, String server) throws TException {
-    process.handOver(
-        sessions -> manager.sessions(process, sessions),
-        version ->
-            peers.callIdempotent(
-                server,
-                settings.callTimeoutMillis(),
-                RpcCall.of(client -> client.takeProcess(ref, version))));
+    process.handOver(supervisor.sessionsOf(ref), version -> requestTakeover(ref, version, server));
     LOGGER.info("Interpreter process handed over server={} process={}", server, ref);
+  }
+
+  private void requestTakeover(ProcessRef ref, long version, String server) throws TException {
+    peers.callIdempotent(
+        server,
+        settings.callTimeoutMillis(),
+        RpcCall.of(client -> client.takeProcess(ref, version)));
+  }
+
+  /**
+   * Takes over a process at the request of its manager.
+   *
+   * @param version version of the entry that the manager has offered; 0 for any version
+   * @throws StaleException when the manager has changed the entry since, and keeps the process
+   * @throws UnavailableException when this server cannot take it over; the manager then keeps it
+   */
+  void take(ProcessRef ref, long version) throws StaleException, UnavailableException {
+    Optional<Entry> present =
+        entry(ref.getInterpreterGroupId()).filter(entry -> entry.getEpoch() == ref.getEpoch());
+    ProcessEntry process = present.map(e -> e.getValue().getProcess()).orElse(null);
+    if (process == null || process.getState() != ProcessState.RUNNING || process.isExisting()) {
+      throw new StaleException(
+          ref + " cannot be taken over: it is not running, or an administrator started it", 0);
+    }
+    if (process.getManager().equals(servers.id())) {
+      return;
+    }
+    if (servers.drain().isPresent()
+        || (!process.isSilent() && local.probe(process) != Probe.Outcome.ANSWERS)) {
+      throw new UnavailableException(
+          servers.id() + " is being drained, or cannot connect to the process");
+    }
+    servers.requireSession();
+    supervisor.accept(ref, version == 0 ? present.get().getVersion() : version);
+  }
+
+  /** Reports to the manager why a process of this machine ends. */
+  void lost(RunningProcess process, String reason) {
+    try {
+      use.end(process, reason);
+    } catch (IOException | MetadataException e) {
+      LOGGER.warn("End of a process not reported process={}: {}", process, e.getMessage());
+    }
   }
 
   private Optional<Entry> running(String interpreterGroupId) {
@@ -227,50 +253,40 @@ public final class ProcessControl {
   }
 
   /**
-   * Hands over or stops the processes for which this is possible now. For use by one thread.
+   * Hands over the processes for which this is possible now, or begins their stop.
    *
    * @param all true to hand over also processes in which something runs; they keep running
-   * @param usedByRuns are not idle, also if no paragraph runs in them
    * @return how many processes this server still manages
    */
-  int giveAway(Drain drain, boolean all, Set<ProcessRef> usedByRuns) {
-    List<ManagedProcess> mine = managed.all();
-    if (mine.isEmpty()) {
-      return 0;
-    }
-    List<ServerLoad> heard = servers.loads().getServers();
-    long nowMillis = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong());
-    List<Runnable> stops = new ArrayList<>();
-    for (ManagedProcess process : mine) {
-      if (process.stopping()) {
-        continue;
-      }
+  int giveAway(Drain drain, boolean all) {
+    List<Entry> mine = new ArrayList<>(supervisor.serving());
+    mine.addAll(supervisor.silent());
+    for (Entry entry : mine) {
+      ProcessEntry process = entry.getValue().getProcess();
+      ProcessRef ref = ProcessCommands.ref(entry);
       // Other servers do not take over processes that an administrator started.
-      boolean ends = process.process().existing() || drain == Drain.RESTART && !all;
-      long runsBegun = process.runsBegun();
-      if (ends && all) {
-        stops.add(() -> manager.stop(process, DRAIN_REASON));
-      } else if (ends) {
-        String group = process.interpreterGroupId();
-        boolean used = usedByRuns.contains(new ProcessRef(group, process.epoch()));
-        if (quiet.quiet(group, runsBegun, heard, nowMillis) && !used) {
-          stops.add(() -> manager.stopIdle(process, runsBegun, DRAIN_REASON));
-        }
-      } else if (all || !runs.counts().containsKey(process.interpreterGroupId())) {
+      if (process.isExisting() && all) {
+        supervisor.beginStop(ref, StopCause.DRAIN_LIMIT, servers.id());
+      } else if (process.isExisting() || (drain == Drain.RESTART && !all && !process.isSilent())) {
+        supervisor.stopIfUnused(ref, StopCause.DRAIN, servers.id(), supervisor.uses(ref));
+      } else if (all || !runs.counts().containsKey(process.getInterpreterGroupId())) {
         // The handover removes the group here, so it waits for paragraphs that this server runs.
-        handOver(process);
+        handOver(entry);
       }
     }
-    // Together and last, because interpreters can take long to close.
-    DaemonThreads.forEach("cluster-process-end", stops, Runnable::run);
-    return managed.all().size();
+    return supervisor.count();
   }
 
-  private void handOver(ManagedProcess process) {
-    ProcessRef ref = new ProcessRef(process.interpreterGroupId(), process.epoch());
+  private void handOver(Entry entry) {
+    ProcessRef ref = ProcessCommands.ref(entry);
     for (String server : takers()) {
       try {
-        offer(process, ref, server);
+        if (entry.getValue().getProcess().isSilent()) {
+          // No session can change before the entry does.
+          requestTakeover(ref, entry.getVersion(), server);
+        } else {
+          offer(supervisor.require(ref), ref, server);
+        }
         return;
       } catch (StaleException e) {
         LOGGER.info("Handover cancelled, process has changed process={}: {}", ref, e.getMessage());

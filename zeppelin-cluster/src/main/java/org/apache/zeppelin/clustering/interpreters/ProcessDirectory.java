@@ -9,6 +9,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 
 /**
@@ -52,6 +53,19 @@ public final class ProcessDirectory {
             entry ->
                 WarmProcesses.isUnused(view, entry) || WarmUps.runsIn(view, interpreterGroupId))
         .isPresent();
+  }
+
+  /** True while the manager keeps a process that does not answer. */
+  public static boolean isSilent(ProcessEntry process) {
+    return process.isSilent() && process.getState() == ProcessState.RUNNING;
+  }
+
+  /** The entry of the process if it runs; empty from the beginning of its stop. */
+  public Optional<ProcessEntry> entryOf(ProcessRef process) {
+    return entry(process.getInterpreterGroupId())
+        .filter(entry -> entry.getEpoch() == process.getEpoch())
+        .map(entry -> entry.getValue().getProcess())
+        .filter(entry -> entry.getState() == ProcessState.RUNNING);
   }
 
   /** True while the session of the process's manager is open. */

@@ -51,8 +51,7 @@ final class ProcessFinder {
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
-  private final ManagedProcesses managed;
-  private final ProcessSuccession succession;
+  private final Supervisor supervisor;
   private final ProcessStarts starts;
   private final LocalInterpreters local;
   private final KeyChanges changes;
@@ -65,8 +64,7 @@ final class ProcessFinder {
       Metadata metadata,
       Servers servers,
       Peers peers,
-      ManagedProcesses managed,
-      ProcessSuccession succession,
+      Supervisor supervisor,
       ProcessStarts starts,
       LocalInterpreters local,
       KeyChanges changes,
@@ -75,8 +73,7 @@ final class ProcessFinder {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
-    this.managed = managed;
-    this.succession = succession;
+    this.supervisor = supervisor;
     this.starts = starts;
     this.local = local;
     this.changes = changes;
@@ -166,6 +163,10 @@ final class ProcessFinder {
           break;
         case ATTACH:
           RunningProcess process = RunningProcess.of(entry.get());
+          if (ProcessDirectory.isSilent(entry.get().getValue().getProcess())) {
+            // Each run waits by itself, so that it can be cancelled.
+            return process;
+          }
           Verdict verdict = verify(entry.get());
           if (verdict == Verdict.ALIVE) {
             Optional<String> unreachable = unreachable(entry.get());
@@ -182,16 +183,14 @@ final class ProcessFinder {
           }
           lastObstacle = process + " could not be verified: its manager does not answer";
           if (verdict == Verdict.GONE) {
-            Blocking.await(metadata.commit(ProcessCommands.remove(entry.get())));
+            supervisor.deleteEnded(entry.get());
           } else {
             await(change, RECHECK_MILLIS);
           }
           break;
         case ADOPT:
-          adopt(entry.get());
-          break;
         case RETIRE:
-          retire(entry.get());
+          adopt(entry.get());
           break;
         case WAIT:
         default:
@@ -219,7 +218,7 @@ final class ProcessFinder {
     ProcessRef ref = RunningProcess.of(entry).ref();
     try {
       if (process.getManager().equals(servers.id())) {
-        managed.require(ref);
+        supervisor.check(ref);
       } else {
         peers.callIdempotent(
             process.getManager(),
@@ -233,8 +232,11 @@ final class ProcessFinder {
           e.getMessage());
       return Verdict.GONE;
     } catch (TException e) {
-      LOGGER.warn(
-          "Process check failed manager={} entry={}", process.getManager(), entry.getKey(), e);
+      LOGGER.info(
+          "Process check failed manager={} entry={}: {}",
+          process.getManager(),
+          entry.getKey(),
+          e.getMessage());
       return Verdict.UNKNOWN;
     }
     if (!local.plausible(process)) {
@@ -283,6 +285,9 @@ final class ProcessFinder {
           adopt(entry.get());
           break;
         case ATTACH:
+          if (ProcessDirectory.isSilent(entry.get().getValue().getProcess())) {
+            return Optional.of(RunningProcess.of(entry.get()));
+          }
           switch (verify(entry.get())) {
             case ALIVE:
               return Optional.of(RunningProcess.of(entry.get()));
@@ -365,19 +370,27 @@ final class ProcessFinder {
   }
 
   private void adopt(Entry entry) throws IOException {
-    try {
-      succession.adopt(entry);
-    } catch (StaleException e) {
-      LOGGER.debug("Process already taken over by another server entry={}", entry.getKey());
+    CompletableFuture<Void> change = changes.next(entry.getKey());
+    supervisor.takeOver(ProcessCommands.ref(entry));
+    if (metadata.local().version(entry.getKey()) == entry.getVersion()) {
+      // This server already manages the process, and is moving it to its new session.
+      await(change, RECHECK_MILLIS);
     }
   }
 
-  private void retire(Entry entry) throws IOException {
-    try {
-      succession.retire(entry);
-    } catch (StaleException e) {
-      LOGGER.debug("Process already retired by another server entry={}", entry.getKey());
-    }
+  /**
+   * Waits up to a second for a process that does not answer, and tells its manager that a run needs
+   * it.
+   */
+  void awaitSilent(ProcessRef ref) throws IOException {
+    String key = ProcessCommands.key(ref.getInterpreterGroupId());
+    CompletableFuture<Void> change = changes.next(key);
+    metadata
+        .local()
+        .get(key)
+        .filter(entry -> entry.getEpoch() == ref.getEpoch())
+        .ifPresent(this::verify);
+    await(change, RECHECK_MILLIS);
   }
 
   /** Waits for the change, but not longer than the given time. */

@@ -24,14 +24,14 @@ public final class ProcessImport {
 
   private final Metadata metadata;
   private final Servers servers;
-  private final ProcessSuccession succession;
+  private final Supervisor supervisor;
   private final long waitMillis;
   private final Map<String, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
 
-  ProcessImport(Metadata metadata, Servers servers, ProcessSuccession succession, long waitMillis) {
+  ProcessImport(Metadata metadata, Servers servers, Supervisor supervisor, long waitMillis) {
     this.metadata = metadata;
     this.servers = servers;
-    this.succession = succession;
+    this.supervisor = supervisor;
     this.waitMillis = waitMillis;
   }
 
@@ -78,9 +78,7 @@ public final class ProcessImport {
         metadata.commit(List.of(EntryCommands.set(key, 0, EntryValue.process(unmanaged)))));
     Optional<Entry> added =
         Blocking.await(metadata.get(key)).filter(entry -> hasAddress(entry, process));
-    added
-        .filter(entry -> entry.getValue().getProcess().equals(unmanaged))
-        .ifPresent(succession::takeOverSoon);
+    supervisor.tick();
     return added.isPresent();
   }
 

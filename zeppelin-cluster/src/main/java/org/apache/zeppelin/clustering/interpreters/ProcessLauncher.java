@@ -2,16 +2,13 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,28 +18,16 @@ final class ProcessLauncher {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessLauncher.class);
 
   private final Metadata metadata;
-  private final Servers servers;
   private final LocalInterpreters local;
-  private final ManagedProcesses managed;
-  private final EntryChanges changes;
-  private final ProcessManager manager;
+  private final Supervisor supervisor;
   private final OperationMetrics metrics;
   private final StartLocks turns = new StartLocks();
 
   ProcessLauncher(
-      Metadata metadata,
-      Servers servers,
-      LocalInterpreters local,
-      ManagedProcesses managed,
-      EntryChanges changes,
-      ProcessManager manager,
-      OperationMetrics metrics) {
+      Metadata metadata, LocalInterpreters local, Supervisor supervisor, OperationMetrics metrics) {
     this.metadata = metadata;
-    this.servers = servers;
     this.local = local;
-    this.managed = managed;
-    this.changes = changes;
-    this.manager = manager;
+    this.supervisor = supervisor;
     this.metrics = metrics;
   }
 
@@ -55,17 +40,17 @@ final class ProcessLauncher {
    */
   RunningProcess start(GroupRequest request, long epoch) throws IOException, StaleException {
     String group = request.interpreterGroupId();
-    managed.starting(group);
+    turns.begin(group, () -> endOlderStart(group, epoch));
     try {
-      turns.begin(group, () -> endOlderStart(group, epoch));
-      try {
-        return measured(request, epoch);
-      } finally {
-        turns.end(group);
-      }
+      return measured(request, epoch);
     } finally {
-      managed.started(group);
+      turns.end(group);
     }
+  }
+
+  /** True while the group may have a process on this machine that is not in the metadata yet. */
+  boolean isStarting(String interpreterGroupId) {
+    return turns.isUnderWay(interpreterGroupId);
   }
 
   /** Ends the process that an older claim has launched, which makes that start fail. */
@@ -101,43 +86,8 @@ final class ProcessLauncher {
   private RunningProcess startNow(GroupRequest request, long epoch)
       throws IOException, StaleException {
     Entry claim = presentClaim(request.interpreterGroupId(), epoch);
-    Optional<ManagedProcess> older = managed.get(request.interpreterGroupId());
-    if (older.isPresent()) {
-      manager.stop(older.get(), "replaced by a claim with epoch " + epoch);
-    }
-    LocalProcess process = local.start(request, epoch);
-    ManagedProcess mine = announce(request, epoch, claim, process);
-    requireUpToDate(request, mine);
-    return RunningProcess.of(mine.entry());
-  }
-
-  /** Commits the address of the process. If that fails, stops the process. */
-  private ManagedProcess announce(
-      GroupRequest request, long epoch, Entry claim, LocalProcess process) throws StaleException {
-    try {
-      return manager.manage(process, commitRunning(claim, process));
-    } catch (StaleException | RuntimeException e) {
-      LOGGER.warn(
-          "Stopping new interpreter process, its address was not committed group={} epoch={}",
-          request.interpreterGroupId(),
-          epoch,
-          e);
-      process.stop();
-      local.groups().forget(request.interpreterGroupId(), epoch, "its address was not committed");
-      throw e;
-    }
-  }
-
-  /**
-   * Stops the process if its setting was changed during the start. {@link ProcessManager#stopOlder}
-   * does not find a process that is still starting.
-   */
-  private void requireUpToDate(GroupRequest request, ManagedProcess mine) throws StaleException {
-    if (manager.isOutdated(mine)) {
-      String why = "the setting of " + request.settingName() + " was changed during the start";
-      manager.stop(mine, why);
-      throw new StaleException(why, mine.epoch());
-    }
+    supervisor.awaitPredecessors(ProcessCommands.ref(claim));
+    return supervisor.launched(claim, local.start(request, epoch));
   }
 
   private Entry presentClaim(String interpreterGroupId, long epoch) throws StaleException {
@@ -152,12 +102,5 @@ final class ProcessLauncher {
           entry.map(Entry::getEpoch).orElse(0L));
     }
     return entry.get();
-  }
-
-  private Entry commitRunning(Entry claim, LocalProcess process) throws StaleException {
-    List<Command> commands =
-        ProcessCommands.running(
-            claim, servers.id(), servers.requireSession(), process, System.currentTimeMillis());
-    return changes.commit(claim, commands);
   }
 }

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -20,11 +23,12 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
-import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.CallFailure;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -45,19 +49,18 @@ public final class ProcessUse {
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
-  private final ManagedProcesses managed;
-  private final ProcessManager manager;
+  private final Supervisor supervisor;
   private final TerminationBroadcaster terminations;
   private final ProcessFinder finder;
   private final InterpreterSettings settings;
   private final LongSupplier nanoTicker;
+  private volatile Patience patience = process -> false;
 
   ProcessUse(
       Metadata metadata,
       Servers servers,
       Peers peers,
-      ManagedProcesses managed,
-      ProcessManager manager,
+      Supervisor supervisor,
       TerminationBroadcaster terminations,
       ProcessFinder finder,
       InterpreterSettings settings,
@@ -65,8 +68,7 @@ public final class ProcessUse {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
-    this.managed = managed;
-    this.manager = manager;
+    this.supervisor = supervisor;
     this.terminations = terminations;
     this.finder = finder;
     this.settings = settings;
@@ -76,8 +78,9 @@ public final class ProcessUse {
   // Operations at the manager: called by RPC, or directly by the methods below.
 
   void createInterpreterHere(InterpreterParam param) throws TException {
-    ManagedProcess process = managed.require(param.getProcess());
-    process.createInterpreter(param, sessions -> manager.sessions(process, sessions));
+    supervisor
+        .require(param.getProcess())
+        .createInterpreter(param, supervisor.sessionsOf(param.getProcess()));
   }
 
   /**
@@ -87,9 +90,13 @@ public final class ProcessUse {
    * @throws IOException when the address cannot be committed
    */
   public void webUrlHere(String interpreterGroupId, String url) throws IOException {
-    Optional<ManagedProcess> process = managed.get(interpreterGroupId);
+    Optional<Entry> process =
+        metadata
+            .local()
+            .get(ProcessCommands.key(interpreterGroupId))
+            .filter(entry -> supervisor.uses(ProcessCommands.ref(entry)) >= 0);
     if (process.isEmpty()
-        || Objects.equals(url, process.get().entry().getValue().getProcess().getWebUrl())) {
+        || Objects.equals(url, process.get().getValue().getProcess().getWebUrl())) {
       return;
     }
     // The URL is null if Spark runs without its web UI.
@@ -102,8 +109,8 @@ public final class ProcessUse {
               + " characters");
     }
     try {
-      manager.webUrl(process.get(), url);
-    } catch (StaleException | MetadataException e) {
+      supervisor.change(ProcessCommands.ref(process.get()), entry -> entry.setWebUrl(url));
+    } catch (TException | MetadataException e) {
       throw new IOException(
           "Cannot publish the web address of interpreter group "
               + interpreterGroupId
@@ -114,22 +121,35 @@ public final class ProcessUse {
   }
 
   void stopHere(ProcessRef ref) throws TException {
-    manager.stop(managed.require(ref));
+    supervisor.stop(ref, StopCause.RESTART, "");
   }
 
   void endHere(ProcessRef ref, String reason) throws TException {
-    manager.stopWithReason(managed.require(ref), reason);
+    supervisor.stop(ref, StopCause.ADMINISTRATOR, reason);
   }
 
   void closeSessionHere(ProcessRef ref, String sessionId) throws TException {
-    ManagedProcess process = managed.require(ref);
-    boolean last =
-        process.closeSession(
-            sessionId,
-            () -> terminations.ofSession(ref, sessionId),
-            sessions -> manager.sessions(process, sessions));
-    if (last) {
-      manager.stop(process);
+    Optional<ProcessEntry> silent = supervisor.unanswering(ref);
+    if (silent.isPresent()) {
+      requireLastSession(silent.get(), sessionId);
+    } else if (!supervisor
+        .require(ref)
+        .closeSession(
+            sessionId, () -> terminations.ofSession(ref, sessionId), supervisor.sessionsOf(ref))) {
+      return;
+    }
+    stopHere(ref);
+  }
+
+  /** One user must not give up the variables of the others. */
+  private static void requireLastSession(ProcessEntry process, String sessionId)
+      throws RefusedException {
+    if (process.isSetSessions() && !Set.of(sessionId).containsAll(process.getSessions().keySet())) {
+      throw new RefusedException(
+          "the process on "
+              + ProcessLife.machineOf(process)
+              + " does not answer, and other users or notes have variables in it. Wait, or restart"
+              + " the interpreter for all on the page Interpreter");
     }
   }
 
@@ -221,29 +241,37 @@ public final class ProcessUse {
         .map(RunningProcess::of);
   }
 
-  /** Runs the step at the manager. Returns false if the process had already ended. */
+  /**
+   * Runs the step at the manager, or at its successor. Returns false if the process had already
+   * ended.
+   */
   private boolean ending(RunningProcess process, Step here, RpcCall.Action there)
       throws IOException {
+    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.stopTimeoutMillis());
     RunningProcess target = process;
     try {
-      try {
-        callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
-      } catch (UnavailableException e) {
-        LOGGER.info("Manager does not answer process={}: {}", target, e.getMessage());
+      while (true) {
+        try {
+          callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
+          return true;
+        } catch (StaleException e) {
+          if (!finder.succeeded(target)) {
+            throw e;
+          }
+        } catch (TException e) {
+          if (e instanceof RefusedException
+              || e instanceof TApplicationException
+              || end - nanoTicker.getAsLong() <= 0) {
+            throw new IOException(
+                "Could not stop " + target + ": " + CallFailure.reason(target.manager(), e), e);
+          }
+          LOGGER.info("Manager does not answer process={}: {}", target, e.getMessage());
+        }
         target = finder.again(target);
-        callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
       }
-      return true;
     } catch (StaleException e) {
       LOGGER.info("Process has already ended process={}: {}", target, e.getMessage());
       return false;
-    } catch (TException e) {
-      if (!peers.sessionOpen(target.managerSession())) {
-        LOGGER.info("Manager is lost, its process is retired at the next use process={}", target);
-        return true;
-      }
-      throw new IOException(
-          "Could not stop " + target + ": " + CallFailure.reason(target.manager(), e), e);
     }
   }
 
@@ -255,6 +283,10 @@ public final class ProcessUse {
     RunningProcess target = process;
     try {
       while (true) {
+        if (patience.await(target.ref())) {
+          end =
+              nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.startTimeoutMillis());
+        }
         try {
           callManager(target, here, timeoutMillis, there);
           return;
@@ -297,6 +329,26 @@ public final class ProcessUse {
             + ", does not answer: "
             + cause.getMessage(),
         cause);
+  }
+
+  /** Sets what a call does while its process is {@linkplain ProcessDirectory#isSilent silent}. */
+  public void waitWith(Patience ofCalls) {
+    patience = ofCalls;
+  }
+
+  /** See {@link ProcessFinder#awaitSilent}. */
+  public void awaitSilent(ProcessRef process) throws IOException {
+    finder.awaitSilent(process);
+  }
+
+  /** Lets the calling thread wait while a process is silent. */
+  public interface Patience {
+    /**
+     * Returns whether the thread has waited.
+     *
+     * @throws IOException if it must not wait any longer
+     */
+    boolean await(ProcessRef process) throws IOException;
   }
 
   interface Step {

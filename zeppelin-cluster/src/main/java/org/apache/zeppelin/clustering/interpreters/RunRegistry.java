@@ -29,19 +29,16 @@ public final class RunRegistry {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RunRegistry.class);
   private static final int REMEMBERED_RUNS = 100_000;
-  private static final int REMEMBERED_GROUPS = 1_000;
-  private static final int REMEMBERED_RUNS_OF_GROUP = 10_000;
 
   private final Metadata metadata;
   private final String serverId;
   private final Peers peers;
-  private final ManagedProcesses managed;
+  private final Supervisor supervisor;
   private final ProcessUse use;
   private final WarmProcesses warm;
   private final long callTimeoutMillis;
   private final RunDirectory directory = new RunDirectory(REMEMBERED_RUNS);
-  private final ProcessRuns ofProcesses =
-      new ProcessRuns(REMEMBERED_GROUPS, REMEMBERED_RUNS_OF_GROUP);
+  private final ProcessRuns ofProcesses;
 
   /** The paragraphs that this server runs. A run begins and ends on the same thread. */
   private final Map<Thread, RunParam> local = new ConcurrentHashMap<>();
@@ -53,14 +50,16 @@ public final class RunRegistry {
       Metadata metadata,
       String serverId,
       Peers peers,
-      ManagedProcesses managed,
+      Supervisor supervisor,
       ProcessUse use,
+      ProcessRuns ofProcesses,
       long callTimeoutMillis) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.peers = peers;
-    this.managed = managed;
+    this.supervisor = supervisor;
     this.use = use;
+    this.ofProcesses = ofProcesses;
     this.warm = new WarmProcesses(metadata);
     this.callTimeoutMillis = callTimeoutMillis;
   }
@@ -101,9 +100,7 @@ public final class RunRegistry {
   /** Registers a run in a process that this server manages. */
   void startedHere(RunParam run) throws TException {
     if (!existingElsewhere(run.getProcess())) {
-      managed.require(run.getProcess()).runBegins();
-      // An idle process may have been stopped before the run was counted.
-      ManagedProcess process = managed.require(run.getProcess());
+      ManagedProcess process = supervisor.use(run.getProcess());
       requireUsable(run);
       if (process.process().existing()) {
         sendToOthers(run);

@@ -46,4 +46,8 @@ final class StartLocks {
   void end(String interpreterGroupId) {
     underWay.remove(interpreterGroupId);
   }
+
+  boolean isUnderWay(String interpreterGroupId) {
+    return underWay.contains(interpreterGroupId);
+  }
 }

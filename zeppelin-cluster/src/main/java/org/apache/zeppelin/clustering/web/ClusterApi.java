@@ -102,8 +102,9 @@ public final class ClusterApi {
     Optional<RemainingWork> left =
         drained ? Optional.of(RemainingWork.read(metadata)) : Optional.empty();
     Membership members = metadata.status().members();
+    List<ServerLoad> loads = drained ? servers.loads().getServers() : List.of();
     return views.stream()
-        .map(view -> new ServerJson(view, members, left))
+        .map(view -> new ServerJson(view, members, left, loads))
         .collect(Collectors.toList());
   }
 

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.web;
 
 import java.util.List;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
@@ -26,6 +27,9 @@ final class ProcessJson {
   final long pid;
   final long epoch;
   final String state;
+
+  /** True while the process is kept although it does not answer. */
+  final boolean silent;
 
   /** ISO-8601 in UTC, by the manager's clock; null while the process starts. */
   final String startTime;
@@ -61,6 +65,7 @@ final class ProcessJson {
     this.pid = process.getPid();
     this.epoch = entry.getEpoch();
     this.state = process.getState().name();
+    this.silent = ProcessDirectory.isSilent(process);
     this.startTime = ClusterApi.time(process.getStartTimeMillis());
     this.heartbeat = ClusterApi.time(heard);
     this.attached = List.copyOf(using);

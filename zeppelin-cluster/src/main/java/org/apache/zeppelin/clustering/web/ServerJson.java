@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /** A server in the answer to {@code GET /api/cluster/servers}. The fields are written as JSON. */
 final class ServerJson {
@@ -50,7 +53,8 @@ final class ServerJson {
   /** On the disk of the server; null if the servers share a storage, or if unknown. */
   final Notes notes;
 
-  ServerJson(ServerView server, Membership members, Optional<RemainingWork> work) {
+  ServerJson(
+      ServerView server, Membership members, Optional<RemainingWork> work, List<ServerLoad> loads) {
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
     this.id = server.id();
     this.host = server.host();
@@ -69,8 +73,23 @@ final class ServerJson {
     this.left =
         drain == null || work.isEmpty()
             ? null
-            : new Remaining(work.get().notes(id), work.get().processes(id), server.runs());
+            : new Remaining(
+                work.get().notes(id), work.get().processes(id), server.runs(), awaited(id, loads));
     this.notes = load.isSetNotes() ? new Notes(load.getNotes()) : null;
+  }
+
+  private static List<String> awaited(String server, List<ServerLoad> loads) {
+    return loads.stream()
+        .filter(
+            load ->
+                load.getServer().equals(server)
+                    && load.isSetDetails()
+                    && load.getDetails().isSetProcesses())
+        .flatMap(load -> load.getDetails().getProcesses().entrySet().stream())
+        .filter(process -> process.getValue().isSetAwaitedWork())
+        .map(process -> process.getKey() + " (" + process.getValue().getAwaitedWork() + ")")
+        .sorted()
+        .collect(Collectors.toList());
   }
 
   /** State of the notes on the disk of a server. */
@@ -98,15 +117,19 @@ final class ServerJson {
     final int processes;
     final int runs;
 
+    /** The processes whose work in the background delays the drain; null if there are none. */
+    final List<String> awaited;
+
     /**
      * @param notes number of notes that the server owns
      * @param processes number of processes that it manages
      * @param runs number of paragraphs that it runs
      */
-    Remaining(int notes, int processes, int runs) {
+    Remaining(int notes, int processes, int runs, List<String> awaited) {
       this.notes = notes;
       this.processes = processes;
       this.runs = runs;
+      this.awaited = awaited.isEmpty() ? null : awaited;
     }
   }
 }

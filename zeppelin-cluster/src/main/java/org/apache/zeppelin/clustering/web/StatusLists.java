@@ -67,7 +67,8 @@ final class StatusLists {
     JsonArray all = new JsonArray();
     for (ServerView server : status.servers()) {
       JsonObject json =
-          GSON.toJsonTree(new ServerJson(server, members, Optional.of(work))).getAsJsonObject();
+          GSON.toJsonTree(new ServerJson(server, members, Optional.of(work), status.loads()))
+              .getAsJsonObject();
       if (!HealthInput.answers(server, status.majority(), unreachable)) {
         json.addProperty("state", ServerState.OFFLINE.name());
         long since = timeline.silentSince(server.id()).orElseGet(() -> last(server, nowMillis));

@@ -308,7 +308,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             .webhook()
             .map(hook -> new Webhook(hook, settings.metadata().clusterName(), tree.local()::path));
     webhook.ifPresent(hook -> runs().addListener(hook::ended));
-    interpreters.cluster().keepForRuns(noteRuns.coordinator()::usedProcesses);
+
     this.draining =
         new Draining(
             services.servers(),
@@ -335,7 +335,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     search.start();
     pageLinks.start();
     services.servers().addDrainListener(drain -> pageLinks.stateChanged());
-    draining.start();
+
     warming.start();
     idleNotices.start();
     interpreters
@@ -343,6 +343,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         .start(
             noteRuns.coordinator()::usedProcesses,
             () -> runs().running().stream().map(Run::noteId).collect(Collectors.toSet()));
+    draining.start();
     services.service().serve(interpreters.idle());
     services
         .service()

@@ -39,6 +39,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingReadiness;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.UnsentRuns;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
@@ -160,9 +161,17 @@ final class MemberInterpreters implements AutoCloseable {
             live,
             (noteId, certain) -> owners.get().otherOwner(noteId, certain),
             gateways.audit.log());
+    SilentProcesses silence =
+        new SilentProcesses(
+            cluster,
+            gateways.paragraph,
+            live,
+            configured.interpreters().graceMillis(),
+            System::nanoTime);
+    cluster.use().waitWith(silence);
     this.provider =
         new InterpreterProcessProvider(
-            cluster, groups, inPlace, gateways.paragraph, variables, live, links);
+            cluster, groups, inPlace, gateways.paragraph, variables, live, links, silence);
     this.unsent =
         new UnsentRuns(
             cluster,

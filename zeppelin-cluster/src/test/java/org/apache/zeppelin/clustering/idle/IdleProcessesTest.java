@@ -6,6 +6,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
@@ -26,8 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.OwnProcesses;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.interpreters.Supervisor;
+import org.apache.zeppelin.clustering.interpreters.UseCheck;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -48,6 +51,7 @@ import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.junit.Before;
 import org.junit.Test;
+import org.mockito.ArgumentCaptor;
 
 /** The manager "a" of one process whose limit has passed, and another server "b". */
 public class IdleProcessesTest {
@@ -58,7 +62,7 @@ public class IdleProcessesTest {
   private final Servers servers = mock(Servers.class, RETURNS_DEEP_STUBS);
   private final Peers peers = mock(Peers.class);
   private final InterpreterCluster cluster = mock(InterpreterCluster.class, RETURNS_DEEP_STUBS);
-  private final OwnProcesses own = mock(OwnProcesses.class);
+  private final Supervisor own = mock(Supervisor.class);
   private final Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
   private final MetadataView view = mock(MetadataView.class);
   private final LocalIdle local = mock(LocalIdle.class);
@@ -67,6 +71,7 @@ public class IdleProcessesTest {
       new ProcessEntry("group", "s", "s", "ann", "note", ProcessState.RUNNING, "a", "session")
           .setHost("localhost");
   private IdleProcesses idle;
+  private boolean runBegins;
 
   @Before
   public void create() throws TException {
@@ -76,13 +81,15 @@ public class IdleProcessesTest {
     when(servers.session()).thenReturn(Optional.empty());
     when(servers.loads()).thenReturn(new ClusterLoads("a", List.of()));
     when(cluster.own()).thenReturn(own);
-    when(own.entries())
+    when(own.serving())
         .thenReturn(List.of(new Entry().setEpoch(7).setValue(EntryValue.process(process))));
-    when(own.beginStop(any(), anyLong(), any(), any())).thenReturn(Optional.of(() -> {}));
+    when(cluster.warm().endIfUnused(any(), any())).thenReturn(true);
+    when(servers.drain()).thenReturn(Optional.empty());
+    when(other.askUsage(REF, false)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
     when(other.askUsage(REF, true)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
     when(peers.callOthers(any(), anyLong(), any(), any()))
         .thenAnswer(call -> callOther(call.getArgument(2), call.getArgument(3)));
-    IdleSettings settings = new IdleSettings(1_000, 1_000, 0, 0, 1, 0);
+    IdleSettings settings = new IdleSettings(1_000, 1_000, 0, 0, Integer.MAX_VALUE, 0);
     idle =
         new IdleProcesses(
             metadata,
@@ -93,6 +100,19 @@ public class IdleProcessesTest {
             settings,
             new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD),
             nanos::get);
+    ArgumentCaptor<UseCheck> check = ArgumentCaptor.forClass(UseCheck.class);
+    idle.start(Set::of, Set::of);
+    idle.close();
+    verify(cluster).checkUseWith(check.capture());
+    Entry entry = own.serving().get(0);
+    when(own.stopIfUnused(any(), any(), any(), anyLong()))
+        .thenAnswer(
+            call -> {
+              boolean stops =
+                  check.getValue().hold(entry, call.<StopCause>getArgument(1).veto) && !runBegins;
+              check.getValue().release(REF, stops);
+              return CompletableFuture.completedFuture(stops);
+            });
   }
 
   private Map<String, Object> callOther(RpcCall<?> call, BiConsumer<String, TException> failed) {
@@ -127,6 +147,7 @@ public class IdleProcessesTest {
   private void assertKept() throws TException {
     passTheLimit();
     verify(local, never()).forget(any());
+    verify(cluster.warm(), never()).endIfUnused(any(), any());
     verify(other, never()).releaseRuns(REF, true);
     assertEquals(0, idle.metrics().stops(IdleMetrics.Kind.IDLE, false));
   }
@@ -141,7 +162,7 @@ public class IdleProcessesTest {
 
   @Test
   public void aRunThatHasJustBegunKeepsItAndTheOthersAreReleased() throws TException {
-    when(own.beginStop(any(), anyLong(), any(), any())).thenReturn(Optional.empty());
+    runBegins = true;
     assertKept();
     verify(other).releaseRuns(REF, false);
   }
@@ -187,7 +208,7 @@ public class IdleProcessesTest {
 
   @Test
   public void workInTheBackgroundKeepsIt() throws TException {
-    when(local.worksInBackground(process, true)).thenReturn(true);
+    when(local.backgroundWork(process, true)).thenReturn(Optional.of("jobs"));
     assertKept();
   }
 
@@ -206,7 +227,7 @@ public class IdleProcessesTest {
   @Test
   public void aUserCannotKeepTheProcessOfAnother() throws IOException {
 
-    Optional<Entry> entry = Optional.of(own.entries().get(0));
+    Optional<Entry> entry = Optional.of(own.serving().get(0));
     when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
     when(own.touch(REF)).thenReturn(true);
     idle.close();
@@ -222,9 +243,10 @@ public class IdleProcessesTest {
       nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
     }
     verify(local, never()).forget(any());
+    verify(cluster.warm(), never()).endIfUnused(any(), any());
 
     passTheLimit();
-    verify(local, atLeastOnce()).forget(REF);
+    verify(cluster.warm(), atLeastOnce()).endIfUnused(eq(REF), any());
   }
 
   @Test
@@ -236,21 +258,22 @@ public class IdleProcessesTest {
     passTheLimit();
     passTheLimit();
     verify(local, never()).forget(any());
+    verify(cluster.warm(), never()).endIfUnused(any(), any());
 
     passTheLimit();
-    verify(local, atLeastOnce()).forget(REF);
+    verify(cluster.warm(), atLeastOnce()).endIfUnused(eq(REF), any());
   }
 
   @Test
   public void onlyWorkOfItsPrecodeKeepsAWarmProcess() throws TException {
     markAsWarm(7);
-    when(local.worksInBackground(process, false)).thenReturn(true);
+    when(local.backgroundWork(process, false)).thenReturn(Optional.of("jobs"));
     when(local.properties("s")).thenReturn(Map.of("zeppelin.SparkInterpreter.precode", "stream"));
     assertKept();
 
     when(local.properties("s")).thenReturn(Map.of());
     passTheLimit();
-    verify(local, atLeastOnce()).forget(REF);
+    verify(cluster.warm(), atLeastOnce()).endIfUnused(eq(REF), any());
   }
 
   @Test
@@ -282,7 +305,7 @@ public class IdleProcessesTest {
     assertEquals(Set.of(), idle.askUsage(new ProcessRef("group", 8), false).getNoteIds());
     verify(metadata).commit(any());
 
-    when(own.entries()).thenReturn(List.of());
+    when(own.serving()).thenReturn(List.of());
     when(view.versions("process-users/")).thenReturn(new TreeMap<>(Map.of("group", 9L)));
     when(metadata.status().leading()).thenReturn(true);
     idle.check();

@@ -2,10 +2,13 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertTrue;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.ClaimSimulation.Defect;
+import org.apache.zeppelin.clustering.interpreters.life.Effect;
 import org.junit.Test;
 
 /**
@@ -14,21 +17,29 @@ import org.junit.Test;
  */
 public class ClaimInterleavingTest {
 
-  private static final int SEEDS = 3_000;
-  private static final int TURNS = 300;
+  private static final int SEEDS = Integer.getInteger("claim.seeds", 3_000);
+  private static final int TURNS = 800;
 
   @Test
-  public void groupNeverHasTwoProcessesInUse() {
-    int starts = 0;
-    int adoptions = 0;
+  public void groupHasOneProcessThatEndsOnlyForAReasonAndRecovers() {
+    Set<String> missing = new TreeSet<>(Set.of("given up", "returned"));
+    Stream.of(Effect.Kind.values()).forEach(kind -> missing.add(kind.name()));
     for (long seed = 0; seed < SEEDS; seed++) {
       ClaimSimulation simulation = new ClaimSimulation(seed, 3, Defect.NONE);
       assertEquals("seed " + seed, Optional.empty(), simulation.run(TURNS));
-      starts += simulation.starts;
-      adoptions += simulation.adoptions;
+      missing.removeAll(simulation.seen);
     }
-    assertTrue("only " + starts + " starts in all simulations", starts > SEEDS);
-    assertTrue("only " + adoptions + " takeovers in all simulations", adoptions > SEEDS / 3);
+    assertEquals("never simulated", Set.of(), missing);
+  }
+
+  @Test
+  public void detectsSilenceThatCountsAsDeath() {
+    assertFound(Defect.SILENCE_IS_DEATH);
+  }
+
+  @Test
+  public void detectsRunThatDoesNotVetoAnIdleStop() {
+    assertFound(Defect.UNCOUNTED_RUN);
   }
 
   @Test

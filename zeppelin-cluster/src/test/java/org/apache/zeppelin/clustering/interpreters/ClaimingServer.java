@@ -1,17 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import java.util.HashMap;
+import static org.apache.zeppelin.clustering.interpreters.ClaimSimulation.GROUP;
+import static org.apache.zeppelin.clustering.interpreters.ClaimSimulation.KEY;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.interpreters.ClaimSimulation.Defect;
+import org.apache.zeppelin.clustering.interpreters.ClaimSimulation.Running;
+import org.apache.zeppelin.clustering.interpreters.life.Effect;
+import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
+import org.apache.zeppelin.clustering.interpreters.life.Lives;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.interpreters.life.Situation;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -19,262 +32,331 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.StaleException;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
 
 /**
- * A server of the {@link ClaimSimulation}, which needs the process of the interpreter group. Each
- * turn is one step, and chooses the next one.
+ * A server of the {@link ClaimSimulation} on its own machine. It sends the requests of users, and
+ * executes the effects of its lives on simulated processes, whose port is their epoch.
  */
 final class ClaimingServer {
-
-  private static final String GROUP = "sample-shared_process";
-  private static final String KEY = ProcessCommands.key(GROUP);
   private static final GroupRequest REQUEST =
       new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
 
   private final ClaimSimulation world;
   private final String id;
-  private final Map<Long, SimulatedProcess> launched = new HashMap<>();
-  private String session;
-  private int life;
-  private boolean adopting;
-  private Step next;
-  boolean up;
+  private final List<CompletableFuture<?>> replies = new ArrayList<>();
+  private final List<Running> connections = new ArrayList<>();
+
+  /** Null after a crash. */
+  private Lives<Running> lives;
+
+  private MetadataView view;
+  private String session = "";
+  private int sessions;
+  boolean plugged;
+  boolean ran;
 
   ClaimingServer(ClaimSimulation world, String id) {
     this.world = world;
     this.id = id;
   }
 
-  void join() {
-    session = id + "#" + ++life;
-    world.commit(List.of(Command.openSession(new OpenSessionCommand(session, id, 5_000))));
-    launched.clear();
-    adopting = false;
-    up = true;
-    next = this::look;
+  /** Plugs the machine in, and starts the server or opens a new session if necessary. */
+  void recover() {
+    plugged = true;
+    if (lives == null || world.state().session(session).isEmpty()) {
+      session = id + "#" + ++sessions;
+      world.commit(List.of(Command.openSession(new OpenSessionCommand(session, id, 5_000))));
+    }
+    if (lives == null) {
+      view = world.state();
+      lives =
+          new Lives<>(
+              ClaimSimulation.GRACE_MILLIS,
+              Supervisor::isExpendable,
+              effect -> later(() -> execute(effect)),
+              life -> {});
+    }
   }
 
   /** The JVM dies. Its processes keep running, and its session stays open until {@link #expire}. */
   void crash() {
-    up = false;
+    lives = null;
+    replies.clear();
+    connections.clear();
   }
 
   void expire() {
     world.commit(List.of(Command.expireSession(new ExpireSessionCommand(session, "silent"))));
   }
 
-  void turn() {
-    next.run();
+  boolean answers() {
+    return lives != null && plugged;
   }
 
-  private void then(Step step) {
-    next = step;
+  int managed() {
+    return lives.managed().size();
+  }
+
+  void requireNothingLeft() {
+    assertTrue("a caller waits for ever", replies.stream().allMatch(CompletableFuture::isDone));
+    long epoch = world.state().get(KEY).orElseThrow().getEpoch();
+    assertTrue("a connection is left", connections.stream().allMatch(it -> it.epoch == epoch));
+  }
+
+  private void later(Runnable step) {
+    world.later(untilCrash(step));
+  }
+
+  private Runnable untilCrash(Runnable step) {
+    Lives<Running> mine = lives;
+    return () -> {
+      if (lives == mine) {
+        step.run();
+      }
+    };
+  }
+
+  private Situation now() {
+    if (plugged && (world.healed || world.random.nextInt(3) == 0)) {
+      view = world.state();
+    }
+    Optional<String> lease =
+        Optional.of(session).filter(it -> world.state().session(it).isPresent());
+    return new Situation(id, lease, view, world.nowMillis);
+  }
+
+  private void tell(ProcessRef ref, Consumer<ProcessLife<Running>> event) {
+    lives.tell(ref, now(), event);
   }
 
   private Optional<Entry> read() {
-    return world.state().get(KEY);
+    view = world.state();
+    return view.get(KEY);
   }
 
-  private void look() {
+  void tick() {
+    if (lives != null) {
+      lives.tick(now(), world.random.nextBoolean());
+    }
+  }
+
+  // Requests of users.
+
+  void runParagraph() {
+    if (!answers()) {
+      return;
+    }
     Optional<Entry> entry = read();
-    switch (ClaimDecision.of(entry, s -> world.state().session(s).isPresent())) {
+    switch (ClaimDecision.of(entry, it -> view.session(it).isPresent())) {
       case CLAIM:
-        then(this::claim);
+        later(this::claim);
         break;
       case ATTACH:
-        then(() -> attach(entry.get()));
+        later(() -> send(entry.get()));
         break;
-      case ADOPT:
-        then(() -> adopt(entry.get()));
-        break;
-      case RETIRE:
-        then(() -> takeOver(entry.get()));
+      case WAIT:
+        ProcessEntry waited = entry.get().getValue().getProcess();
+        if (!waited.isSetHost()
+            && waited.getManager().equals(id)
+            && (world.healed || world.fails(4))) {
+          // The start has timed out, but may still be under way.
+          later(() -> world.commit(ProcessCommands.remove(entry.get())));
+        }
         break;
       default:
+        tell(
+            ProcessCommands.ref(entry.get()),
+            life -> {
+              life.takeOver();
+              replies.add(life.settled());
+            });
         break;
     }
   }
 
   private void claim() {
-    List<Command> commands = ProcessCommands.claim(REQUEST, id, session);
+    List<Command> commands = new ArrayList<>(ProcessCommands.claim(REQUEST, id, session));
     if (world.defect == Defect.CLAIM_WITHOUT_COMPARE) {
-      EntryValue value = commands.get(1).getCompareAndSet().getValue();
-      commands =
-          List.of(
-              Command.remove(new DeleteCommand(KEY)),
-              Command.put(new PutCommand(KEY, value).setSession(session)));
+      commands.add(1, EntryCommands.remove(KEY));
     }
-    Result result = world.commit(commands);
-    then(result.getCode() == ResultCode.OK ? () -> place(result.getIndex()) : this::look);
-  }
-
-  /** Starts the process on a random server. A server other than this one may not answer. */
-  private void place(long epoch) {
-    ClaimingServer target = world.servers.get(world.random.nextInt(world.servers.size()));
-    if (target != this && (!target.up || world.random.nextInt(4) == 0)) {
-      if (target.up) {
-        // The call arrives, but its answer is lost.
-        target.then(() -> target.launch(epoch, target::look));
-      }
-      then(() -> claimAgain(epoch));
-      return;
-    }
-    if (target == this) {
-      then(() -> launch(epoch, this::look));
-    } else {
-      target.then(() -> target.launch(epoch, target::look));
-      then(this::look);
+    ClaimingServer target = world.anyServer();
+    if (world.commit(commands).getCode() == ResultCode.OK && target.answers()) {
+      Entry claim = target.read().orElseThrow();
+      target.later(() -> target.launch(claim));
     }
   }
 
-  private void claimAgain(long epoch) {
-    Optional<Entry> claim = read();
-    if (claim.isPresent()
-        && claim.get().getEpoch() == epoch
-        && claim.get().getValue().getProcess().getState() == ProcessState.STARTING) {
-      Result again =
-          world.commit(ProcessCommands.claimAgain(REQUEST, id, session, claim.get().getVersion()));
-      if (again.getCode() == ResultCode.OK) {
-        then(() -> place(again.getIndex()));
-        return;
-      }
-    }
-    then(this::look);
+  private void launch(Entry claim) {
+    Running process = new Running(this, claim.getEpoch());
+    world.processes.put(process.epoch, process);
+    LocalProcess local = new FakeWorld.FakeProcess(id, GROUP, (int) process.epoch, false, () -> {});
+    tell(
+        ProcessCommands.ref(claim),
+        life ->
+            replies.add(
+                life.launched(
+                    claim, connect(process), true, ProcessCommands.address(view, local, 0))));
   }
 
-  private void launch(long epoch, Step after) {
-    Optional<Entry> claim = read();
-    boolean present =
-        claim.isPresent()
-            && claim.get().getEpoch() == epoch
-            && claim.get().getValue().getProcess().getState() == ProcessState.STARTING;
-    if (!present) {
-      then(after);
-      return;
+  private Running connect(Running process) {
+    connections.add(process);
+    if (process.machine == this) {
+      process.onExit.add(
+          untilCrash(
+              () ->
+                  tell(
+                      new ProcessRef(GROUP, process.epoch), life -> life.probed(Outcome.REFUSED))));
     }
-    SimulatedProcess process = new SimulatedProcess(id, epoch);
-    world.processes.add(process);
-    then(() -> announce(claim.get(), process, after));
+    return process;
   }
 
-  private void announce(Entry claim, SimulatedProcess process, Step after) {
-    LocalProcess local = new FakeWorld.FakeProcess(id, GROUP, 1, true, () -> {});
-    List<Command> commands = ProcessCommands.running(claim, id, session, local, 0);
-    if (world.defect == Defect.ADDRESS_WITHOUT_FENCE) {
-      CompareAndSetCommand fenced = commands.get(commands.size() - 1).getCompareAndSet();
-      commands = List.of(Command.put(new PutCommand(KEY, fenced.getValue())));
-    }
-    Result result = world.commit(commands);
-    if (result.getCode() == ResultCode.OK) {
-      process.announced = true;
-      launched.put(process.epoch, process);
-      world.starts++;
-    } else {
-      process.alive = false;
-    }
-    then(after);
-  }
-
-  private void attach(Entry entry) {
-    ProcessEntry named = entry.getValue().getProcess();
+  private void send(Entry entry) {
+    String name = entry.getValue().getProcess().getManager();
     ClaimingServer manager =
-        world.servers.stream()
-            .filter(s -> s.id.equals(named.getManager()))
-            .findFirst()
-            .orElseThrow();
-    if (manager.up && manager.session.equals(named.getManagerSession())) {
-      SimulatedProcess process = manager.launched.get(entry.getEpoch());
-      if (!manager.adopting && (process == null || !process.alive)) {
+        world.servers.stream().filter(it -> it.id.equals(name)).findAny().get();
+    if (!manager.answers()) {
+      return;
+    }
+    Optional<TException> refusal =
+        manager.lives.ask(
+            ProcessCommands.ref(entry),
+            manager.now(),
+            life -> {
+              life.needed();
+              return world.defect == Defect.UNCOUNTED_RUN ? life.refusal() : life.use(1);
+            });
+    Running process = world.processes.get(entry.getEpoch());
+    if (refusal.isPresent()) {
+      if (refusal.get() instanceof StaleException || world.defect == Defect.SILENT_ADOPTION) {
         world.commit(ProcessCommands.remove(entry));
       }
-    }
-    then(this::look);
-  }
-
-  /** Becomes the manager of the process. Ends the process only if it does not answer. */
-  private void adopt(Entry entry) {
-    if (world.defect == Defect.NO_RETIRE) {
-      world.commit(ProcessCommands.remove(entry));
-      then(this::look);
-      return;
-    }
-    adopting = world.defect != Defect.SILENT_ADOPTION;
-    Result result = world.commit(ProcessCommands.managedBy(entry, id, session));
-    if (result.getCode() != ResultCode.OK) {
-      adopting = false;
-      then(this::look);
-      return;
-    }
-    Entry mine = entry.deepCopy();
-    mine.getValue().getProcess().setManager(id);
-    mine.getValue().getProcess().setManagerSession(session);
-    mine.setVersion(result.getIndex());
-    then(() -> connect(mine));
-  }
-
-  private void connect(Entry mine) {
-    adopting = false;
-    Optional<SimulatedProcess> process =
-        world.processes.stream().filter(p -> p.epoch == mine.getEpoch() && p.alive).findAny();
-    if (process.isEmpty()) {
-      then(() -> takeOver(mine));
-      return;
-    }
-    launched.put(mine.getEpoch(), process.get());
-    world.adoptions++;
-    then(this::look);
-  }
-
-  private void takeOver(Entry entry) {
-    if (world.defect == Defect.NO_RETIRE) {
-      world.commit(ProcessCommands.remove(entry));
-      then(this::look);
-      return;
-    }
-    ProcessEntry mine = entry.getValue().getProcess().deepCopy();
-    mine.setManager(id);
-    mine.setManagerSession(session);
-    Entry taken = entry.deepCopy();
-    taken.setValue(EntryValue.process(mine));
-    Result result = world.commit(ProcessCommands.stopping(taken, session));
-    if (result.getCode() == ResultCode.OK) {
-      taken.setVersion(result.getIndex());
-      taken.unsetSession();
-      then(() -> end(taken));
-    } else {
-      then(this::look);
+    } else if (world.state().version(KEY) == entry.getVersion() && process.alive) {
+      // A run that a former manager has admitted is found by the hold at its server instead.
+      ran = true;
+      process.runs++;
+      world.later(() -> world.later(() -> process.runs--));
     }
   }
 
-  private void end(Entry taken) {
-    world.processes.stream().filter(p -> p.epoch == taken.getEpoch()).forEach(p -> p.alive = false);
-    then(
-        () -> {
-          world.commit(ProcessCommands.remove(taken));
-          then(this::look);
+  /** Asks for a stop, a change or a handover. */
+  void request() {
+    if (lives == null || lives.managed().isEmpty()) {
+      return;
+    }
+    ProcessRef ref = lives.managed().get(0).ref();
+    int dice = world.random.nextInt(10);
+    tell(
+        ref,
+        life -> {
+          if (dice < 1) {
+            world.processes.get(ref.getEpoch()).stopRequested |= life.stop(StopCause.RESTART, "");
+            replies.add(life.settled());
+          } else if (dice < 4) {
+            replies.add(life.stopIfUnused(StopCause.IDLE, "", life.uses()));
+          } else {
+            replies.add(
+                life.change(entry -> {}).thenRun(() -> offer(ref, life.entry().getVersion())));
+          }
         });
   }
 
-  @FunctionalInterface
-  private interface Step {
-    void run();
+  private void offer(ProcessRef ref, long version) {
+    ClaimingServer taker = world.anyServer();
+    world.later(
+        () -> {
+          if (taker.answers()) {
+            taker.read();
+            taker.tell(ref, life -> life.accept(version));
+          }
+        });
   }
 
-  /** An interpreter process that a server has launched. */
-  static final class SimulatedProcess {
-    final String host;
-    final long epoch;
-    boolean alive = true;
-    boolean announced;
+  // Effects.
 
-    SimulatedProcess(String host, long epoch) {
-      this.host = host;
-      this.epoch = epoch;
+  private void execute(Effect<Running> effect) {
+    world.seen.add(effect.kind.name());
+    Running process = world.processes.get(effect.ref.getEpoch());
+    Outcome outcome = outcome(effect, process);
+    if (outcome == Outcome.DONE
+        && (effect.kind == Effect.Kind.TAKE_OVER || effect.kind == Effect.Kind.ACCEPT)) {
+      connect(process);
+      later(
+          () -> tell(effect.ref, life -> life.connected(effect, process, process.machine == this)));
+    } else {
+      later(() -> tell(effect.ref, life -> life.finished(effect, outcome, null)));
     }
+  }
 
-    @Override
-    public String toString() {
-      return host + " epoch " + epoch + (alive ? " alive" : " dead") + (announced ? " in use" : "");
+  private Outcome outcome(Effect<Running> effect, Running process) {
+    switch (effect.kind) {
+      case WRITE:
+        if (world.defect == Defect.ADDRESS_WITHOUT_FENCE
+            && read().filter(it -> it.getValue().getProcess().isSetHost()).isPresent()) {
+          world.commit(List.of(Command.put(new PutCommand(KEY, effect.entry.getValue()))));
+        }
+        return commit(ProcessCommands.write(view, effect.entry));
+      case DELETE:
+        return commit(ProcessCommands.remove(effect.entry));
+      case TAKE_OVER:
+      case ACCEPT:
+      case PROBE:
+        return probe(process);
+      case HOLD:
+        return process.runs == 0 && plugged ? Outcome.DONE : Outcome.REFUSED;
+      case KILL:
+      case RETIRE:
+        return end(effect, process);
+      case DISCONNECT:
+        assertTrue("disconnected twice", connections.remove(effect.process));
+        return Outcome.DONE;
+      default:
+        return Outcome.DONE;
     }
+  }
+
+  private Outcome probe(Running process) {
+    if (process.machine == this || (plugged && process.machine.plugged)) {
+      return process.alive ? Outcome.DONE : Outcome.REFUSED;
+    }
+    process.missedMillis = Math.min(process.missedMillis, world.nowMillis);
+    return world.defect == Defect.SILENCE_IS_DEATH ? Outcome.REFUSED : Outcome.UNKNOWN;
+  }
+
+  private Outcome end(Effect<Running> effect, Running process) {
+    assertFalse(
+        "killed while its entry lets servers use it",
+        world
+                .state()
+                .read(
+                    KEY,
+                    entry ->
+                        entry.getEpoch() == process.epoch
+                            && entry.getValue().getProcess().getState() == ProcessState.RUNNING)
+                .orElse(false)
+            && !process.stopRequested);
+    if (world.fails(8)) {
+      return Outcome.UNKNOWN;
+    }
+    if (probe(process) == Outcome.UNKNOWN) {
+      process.givenUp = true;
+    } else if (effect.kind == Effect.Kind.KILL || world.defect != Defect.NO_RETIRE) {
+      world.kill(process);
+    }
+    return Outcome.DONE;
+  }
+
+  private Outcome commit(List<Command> commands) {
+    if (!plugged || world.fails(6)) {
+      if (world.random.nextBoolean()) {
+        world.commitMuchLater(commands);
+      }
+      return Outcome.UNKNOWN;
+    }
+    Result result = world.commit(commands);
+    read();
+    return result.getCode() == ResultCode.OK ? Outcome.DONE : Outcome.REFUSED;
   }
 }

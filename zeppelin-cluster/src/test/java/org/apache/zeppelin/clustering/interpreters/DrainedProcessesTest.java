@@ -9,6 +9,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -133,6 +134,28 @@ public class DrainedProcessesTest extends ProcessServers {
     RunningProcess next = find(0);
     assertNotEquals(process.epoch(), next.epoch());
     assertNotEquals(nodes.get(0).id, next.manager());
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aRestartWaitsForStreamingQueriesAndNamesThem() throws Exception {
+    find(0);
+    nodes.get(0).local.work = Optional.of("streaming queries: sales");
+    drain(0, Drain.RESTART);
+
+    TestNodes.await(
+        "the leader has the name of the query",
+        () -> {
+          assertEquals(1, nodes.get(0).cluster.giveAway(Drain.RESTART, false));
+          return nodes.get(1).servers.loads().toString().contains("streaming queries: sales");
+        });
+    assertEquals(1, world.alive().size());
+
+    nodes.get(0).local.work = Optional.empty();
+    TestNodes.await(
+        "the server manages no process",
+        () -> nodes.get(0).cluster.giveAway(Drain.RESTART, false) == 0);
+    assertEquals(List.of(), world.alive());
   }
 
   @Test

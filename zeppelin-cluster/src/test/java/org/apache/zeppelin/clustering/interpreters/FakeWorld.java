@@ -4,14 +4,18 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.idle.LocalIdle;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
+import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
 /** Simulated interpreter processes of all test servers. */
 public final class FakeWorld {
@@ -60,7 +64,7 @@ public final class FakeWorld {
   }
 
   /** The interpreters of one server, in place of Zeppelin's. */
-  final class Local implements LocalInterpreters, LocalGroups {
+  final class Local implements LocalInterpreters, LocalGroups, LocalIdle {
     private final String server;
     final List<String> forgotten = new CopyOnWriteArrayList<>();
     final List<String> forgottenSessions = new CopyOnWriteArrayList<>();
@@ -74,6 +78,32 @@ public final class FakeWorld {
 
     volatile boolean reachable = true;
     volatile boolean usable = true;
+    volatile Optional<String> work = Optional.empty();
+
+    @Override
+    public Map<String, String> properties(String settingId) {
+      return Map.of();
+    }
+
+    @Override
+    public boolean hasJobs(String interpreterGroupId) {
+      return false;
+    }
+
+    @Override
+    public boolean hasVariables(ProcessEntry process) {
+      return true;
+    }
+
+    @Override
+    public Optional<String> backgroundWork(ProcessEntry process, boolean cautious) {
+      return work;
+    }
+
+    @Override
+    public void forget(ProcessRef process) {
+      forget(process.getInterpreterGroupId(), process.getEpoch(), "");
+    }
 
     @Override
     public LocalGroups groups() {
@@ -151,9 +181,22 @@ public final class FakeWorld {
     }
 
     @Override
-    public boolean reachable(ProcessEntry process) {
-      return reachable;
+    public Probe.Outcome probe(ProcessEntry process) {
+      if (!reachable) {
+        return Probe.Outcome.SILENT;
+      }
+      return alive().stream().anyMatch(p -> p.port() == process.getPort())
+          ? Probe.Outcome.ANSWERS
+          : Probe.Outcome.REFUSED;
     }
+
+    @Override
+    public boolean runsHere(ProcessEntry process) {
+      return launched().stream().anyMatch(p -> p.pid() == process.getPid());
+    }
+
+    @Override
+    public void silent(String interpreterGroupId, long epoch) {}
 
     @Override
     public void requireReachable(ProcessEntry process, String managerHost) throws IOException {
@@ -179,6 +222,9 @@ public final class FakeWorld {
     public void retire(ProcessEntry process) throws IOException {
       if (hung) {
         throw new IOException("port " + process.getPort() + " does not stop");
+      }
+      if (!reachable) {
+        return;
       }
       processes.stream().filter(p -> p.port() == process.getPort()).forEach(FakeProcess::stop);
     }
@@ -237,9 +283,13 @@ public final class FakeWorld {
       return properties;
     }
 
-    @Override
-    public boolean alive() {
+    boolean alive() {
       return !exit.isDone();
+    }
+
+    @Override
+    public Probe.Outcome probe() {
+      return alive() ? Probe.Outcome.ANSWERS : Probe.Outcome.REFUSED;
     }
 
     @Override

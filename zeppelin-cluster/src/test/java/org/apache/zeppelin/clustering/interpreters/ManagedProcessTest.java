@@ -39,11 +39,12 @@ public class ManagedProcessTest {
       new InterpreterParam(new ProcessRef("g", 1), "session", "a.B", "ann", Map.of());
 
   private final LocalProcess process = mock(LocalProcess.class);
-  private final ManagedProcess managed =
-      new ManagedProcess(
-          process,
-          new Entry().setValue(EntryValue.process(new ProcessEntry())).setEpoch(1),
-          60_000);
+  private final ManagedProcess managed = managed(new ProcessEntry(), 60_000);
+
+  private ManagedProcess managed(ProcessEntry value, long closeMillis) {
+    Entry entry = new Entry().setValue(EntryValue.process(value));
+    return new ManagedProcess(process, entry, () -> entry, closeMillis);
+  }
 
   /** The process may have closed the interpreter although the answer was lost. */
   @Test
@@ -201,8 +202,7 @@ public class ManagedProcessTest {
   private ManagedProcess withSessions(long closeMillis) {
     ProcessEntry entry =
         new ProcessEntry().setSessions(Map.of("ann", Set.of("a.B"), "bob", Set.of("a.B")));
-    return new ManagedProcess(
-        process, new Entry().setValue(EntryValue.process(entry)), closeMillis);
+    return managed(entry, closeMillis);
   }
 
   @Test

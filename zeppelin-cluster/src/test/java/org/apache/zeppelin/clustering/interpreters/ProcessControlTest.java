@@ -89,7 +89,6 @@ public class ProcessControlTest extends ProcessServers {
             null,
             null,
             null,
-            null,
             null);
     ServerChangeException stale =
         assertThrows(ServerChangeException.class, () -> control.stop(GROUP, REASON));

@@ -39,9 +39,8 @@ public class ProcessFinderTest {
           null,
           null,
           null,
-          null,
           changes,
-          new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
+          new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000, 1_000),
           () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
 
   @Test

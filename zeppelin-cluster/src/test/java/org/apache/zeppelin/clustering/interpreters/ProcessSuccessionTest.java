@@ -9,8 +9,12 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.servers.Drain;
+import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -103,18 +107,101 @@ public class ProcessSuccessionTest extends ProcessServers {
     RunningProcess process = find(0);
     world.hang(true);
     nodes.get(0).crash();
+    awaitSilence();
+    assertEquals(process.ref(), find(1).ref());
     String key = "process/" + process.interpreterGroupId();
     await(
         "the hung process is being stopped",
-        () ->
-            nodes.get(1).metadata.local().get(key).orElseThrow().getValue().getProcess().getState()
-                == ProcessState.STOPPING);
+        () -> {
+          nodes.get(1).cluster.use().awaitSilent(process.ref());
+          return nodes
+                  .get(1)
+                  .metadata
+                  .local()
+                  .get(key)
+                  .orElseThrow()
+                  .getValue()
+                  .getProcess()
+                  .getState()
+              == ProcessState.STOPPING;
+        });
     assertEquals("no second process is started", 1, world.all().size());
     world.hang(false);
     await("the entry is deleted", () -> nodes.get(1).metadata.local().get(key).isEmpty());
     assertEquals(List.of(), world.alive());
     assertTrue(find(1).epoch() > process.epoch());
     assertTrue(cluster(find(1).manager()).losses().last(process.interpreterGroupId()).isPresent());
+  }
+
+  private void awaitSilence() throws Exception {
+    await(
+        "the process is silent",
+        () -> nodes.get(1).cluster.processes().running(GROUP).orElseThrow().isSilent());
+  }
+
+  private RunningProcess silenced(String... sessions) throws Exception {
+    RunningProcess process = find(0);
+    for (String session : sessions) {
+      create(0, process, session, "a.Class");
+    }
+    nodes.forEach(node -> node.local.reachable = false);
+    nodes.get(0).crash();
+    awaitSilence();
+    return process;
+  }
+
+  @Before
+  public void awaitFormat() throws Exception {
+    await(
+        "all servers have the format",
+        () -> nodes.stream().allMatch(n -> n.metadata.local().format().number() >= Format.RECORDS));
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aSilentProcessSurvivesARestartByOneOfItsUsersAndTheDrainOfItsManager()
+      throws Exception {
+    RunningProcess process = silenced("ann", "bob");
+    String refusal =
+        assertThrows(IOException.class, () -> nodes.get(1).cluster.use().closeSession(GROUP, "ann"))
+            .getMessage();
+    assertTrue(refusal, refusal.contains("other users or notes have variables"));
+    InterpreterCluster manager = cluster(find(1).manager());
+    await("the manager is drained", () -> manager.giveAway(Drain.RESTART, false) == 0);
+
+    nodes.forEach(node -> node.local.reachable = true);
+    nodes.get(2).cluster.runs().started(process, "note", "paragraph", "ann");
+    assertEquals(process.ref(), find(2).ref());
+  }
+
+  /** As a pod, which returns with another address. */
+  @Category(Slow.class)
+  @Test
+  public void aServerThatReturnsWithoutItsProcessEndsTheWait() throws Exception {
+    silenced("ann");
+    world.all().get(0).die();
+    nodes.set(0, nodes.get(0).nextLife());
+    nodes.get(0).local.reachable = false;
+    nodes.get(0).start();
+
+    await(
+        "the loss is recorded",
+        () ->
+            nodes
+                .get(1)
+                .cluster
+                .losses()
+                .last(GROUP)
+                .equals(Optional.of("the process has ended with its machine localhost")));
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aRestartRightAfterTheLossOfTheManagerStopsTheProcess() throws Exception {
+    find(0);
+    nodes.get(0).crash();
+    nodes.get(1).cluster.use().stop(GROUP);
+    assertEquals(List.of(), world.alive());
   }
 
   @Test

@@ -33,7 +33,7 @@ public class ServerChoiceTest {
       new ServerChoice(
           mock(Candidates.class),
           placement,
-          new InterpreterSettings(1, 1, WAIT_MILLIS, 0, 1),
+          new InterpreterSettings(1, 1, WAIT_MILLIS, 0, 1, 1_000),
           now::get,
           metrics,
           new WaitingStarts(now::get, metrics));

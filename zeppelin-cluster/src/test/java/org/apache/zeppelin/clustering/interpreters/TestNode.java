@@ -5,9 +5,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.idle.IdleProcesses;
+import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -24,6 +27,7 @@ import org.apache.zeppelin.clustering.rpc.RpcSockets;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
+import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ResourceSampler;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
@@ -53,6 +57,7 @@ public final class TestNode {
   private final Supplier<TestNode> nextLife;
   private NoteCalls notes;
   private CronCalls cron;
+  private IdleProcesses idle;
   private boolean closed;
 
   /** Time at which the clock of this server's session stopped; null while it runs. */
@@ -102,7 +107,7 @@ public final class TestNode {
             (key, commands) -> laterCommits ? metadata.commit(commands) : new CompletableFuture<>(),
             new Placement(
                 new TestPlacement().with("policy", "local-first").thresholds(1, 1).build()),
-            new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000),
+            new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000, 1_000),
             RELEASE,
             System::nanoTime);
     this.service = new DeferredService(id);
@@ -137,6 +142,19 @@ public final class TestNode {
     service.serve(cluster.rpc(), notes, cron, null, null);
     rpc.start();
     cluster.start();
+    // Without limits, so only a drain stops a process as unused.
+    idle =
+        new IdleProcesses(
+            metadata,
+            servers,
+            new Peers(metadata, clients),
+            cluster,
+            local,
+            new IdleSettings(0, 0, 0, 0, Integer.MAX_VALUE, 0),
+            SERVER_SETTINGS,
+            System::nanoTime);
+    service.serve(idle);
+    idle.start(Set::of, Set::of);
     servers.start();
   }
 
@@ -178,6 +196,7 @@ public final class TestNode {
     closed = true;
     rpc.close();
     cluster.close();
+    Optional.ofNullable(idle).ifPresent(IdleProcesses::close);
     leader.close();
     metadataServer.close();
     // Last, so that the end of the session cannot be committed.

@@ -21,8 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
@@ -183,7 +185,20 @@ public class WarmProcessesTest extends ProcessServers {
     assertEquals(7, WarmProcesses.keepMillis(nodes.get(0).metadata.local(), entry));
     String session = nodes.get(0).servers.requireSession();
     Blocking.await(
-        nodes.get(0).metadata.commit(ProcessCommands.managedBy(entry, nodes.get(0).id, session)));
+        nodes
+            .get(0)
+            .metadata
+            .commit(
+                List.of(
+                    EntryCommands.set(
+                        entry.getKey(),
+                        entry.getVersion(),
+                        EntryValue.process(
+                            entry
+                                .getValue()
+                                .getProcess()
+                                .setManager(nodes.get(0).id)
+                                .setManagerSession(session))))));
     assertEquals(0, unused());
     assertFalse(cluster(1).warm().endIfUnused(process.ref(), "test"));
     TestNodes.await("no mark is left", () -> marks().isEmpty());
@@ -205,9 +220,9 @@ public class WarmProcessesTest extends ProcessServers {
         .commit(any());
     String session = nodes.get(2).servers.requireSession();
 
-    Entry moved =
-        new EntryChanges(overtaken, null)
-            .commit(entry, ProcessCommands.managedBy(entry, nodes.get(2).id, session));
+    Entry moved = entry.deepCopy();
+    moved.getValue().getProcess().setManager(nodes.get(2).id).setManagerSession(session);
+    new Effects(overtaken, null, null, null, null).write(moved);
 
     assertEquals(1, unused());
     assertEquals(3, WarmProcesses.keepMillis(real.local(), moved));

@@ -29,6 +29,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private static final org.apache.thrift.protocol.TField WEB_URL_FIELD_DESC = new org.apache.thrift.protocol.TField("webUrl", org.apache.thrift.protocol.TType.STRING, (short)14);
   private static final org.apache.thrift.protocol.TField SESSIONS_FIELD_DESC = new org.apache.thrift.protocol.TField("sessions", org.apache.thrift.protocol.TType.MAP, (short)15);
   private static final org.apache.thrift.protocol.TField LOST_FIELD_DESC = new org.apache.thrift.protocol.TField("lost", org.apache.thrift.protocol.TType.STRING, (short)16);
+  private static final org.apache.thrift.protocol.TField SILENT_FIELD_DESC = new org.apache.thrift.protocol.TField("silent", org.apache.thrift.protocol.TType.BOOL, (short)17);
+  private static final org.apache.thrift.protocol.TField LAUNCHER_FIELD_DESC = new org.apache.thrift.protocol.TField("launcher", org.apache.thrift.protocol.TType.STRING, (short)18);
   private static final org.apache.thrift.protocol.TField PROPERTIES_FIELD_DESC = new org.apache.thrift.protocol.TField("properties", org.apache.thrift.protocol.TType.STRUCT, (short)20);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessEntryStandardSchemeFactory();
@@ -50,6 +52,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private @org.apache.thrift.annotation.Nullable java.lang.String webUrl; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.util.Set<java.lang.String>> sessions; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String lost; // optional
+  private boolean silent; // optional
+  private @org.apache.thrift.annotation.Nullable java.lang.String launcher; // optional
   private @org.apache.thrift.annotation.Nullable PropertyDiff properties; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
@@ -106,6 +110,14 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
      */
     LOST((short)16, "lost"),
     /**
+     * True while its manager gets no answer from it, and keeps it. Needs format 6.
+     */
+    SILENT((short)17, "silent"),
+    /**
+     * The server on whose machine `pid` was started. Needs format 6.
+     */
+    LAUNCHER((short)18, "launcher"),
+    /**
      * What a %conf paragraph and the launcher have set for the process.
      */
     PROPERTIES((short)20, "properties");
@@ -156,6 +168,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
           return SESSIONS;
         case 16: // LOST
           return LOST;
+        case 17: // SILENT
+          return SILENT;
+        case 18: // LAUNCHER
+          return LAUNCHER;
         case 20: // PROPERTIES
           return PROPERTIES;
         default:
@@ -205,8 +221,9 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private static final int __PID_ISSET_ID = 1;
   private static final int __STARTTIMEMILLIS_ISSET_ID = 2;
   private static final int __EXISTING_ISSET_ID = 3;
+  private static final int __SILENT_ISSET_ID = 4;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.HOST,_Fields.PORT,_Fields.PID,_Fields.START_TIME_MILLIS,_Fields.EXISTING,_Fields.WEB_URL,_Fields.SESSIONS,_Fields.LOST,_Fields.PROPERTIES};
+  private static final _Fields[] optionals = {_Fields.HOST,_Fields.PORT,_Fields.PID,_Fields.START_TIME_MILLIS,_Fields.EXISTING,_Fields.WEB_URL,_Fields.SESSIONS,_Fields.LOST,_Fields.SILENT,_Fields.LAUNCHER,_Fields.PROPERTIES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -244,6 +261,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
             new org.apache.thrift.meta_data.SetMetaData(org.apache.thrift.protocol.TType.SET, 
                 new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)))));
     tmpMap.put(_Fields.LOST, new org.apache.thrift.meta_data.FieldMetaData("lost", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.SILENT, new org.apache.thrift.meta_data.FieldMetaData("silent", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+    tmpMap.put(_Fields.LAUNCHER, new org.apache.thrift.meta_data.FieldMetaData("launcher", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.PROPERTIES, new org.apache.thrift.meta_data.FieldMetaData("properties", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PropertyDiff.class)));
@@ -338,6 +359,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     if (other.isSetLost()) {
       this.lost = other.lost;
     }
+    this.silent = other.silent;
+    if (other.isSetLauncher()) {
+      this.launcher = other.launcher;
+    }
     if (other.isSetProperties()) {
       this.properties = new PropertyDiff(other.properties);
     }
@@ -370,6 +395,9 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     this.webUrl = null;
     this.sessions = null;
     this.lost = null;
+    setSilentIsSet(false);
+    this.silent = false;
+    this.launcher = null;
     this.properties = null;
   }
 
@@ -847,6 +875,66 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   }
 
   /**
+   * True while its manager gets no answer from it, and keeps it. Needs format 6.
+   */
+  public boolean isSilent() {
+    return this.silent;
+  }
+
+  /**
+   * True while its manager gets no answer from it, and keeps it. Needs format 6.
+   */
+  public ProcessEntry setSilent(boolean silent) {
+    this.silent = silent;
+    setSilentIsSet(true);
+    return this;
+  }
+
+  public void unsetSilent() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __SILENT_ISSET_ID);
+  }
+
+  /** Returns true if field silent is set (has been assigned a value) and false otherwise */
+  public boolean isSetSilent() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __SILENT_ISSET_ID);
+  }
+
+  public void setSilentIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __SILENT_ISSET_ID, value);
+  }
+
+  /**
+   * The server on whose machine `pid` was started. Needs format 6.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getLauncher() {
+    return this.launcher;
+  }
+
+  /**
+   * The server on whose machine `pid` was started. Needs format 6.
+   */
+  public ProcessEntry setLauncher(@org.apache.thrift.annotation.Nullable java.lang.String launcher) {
+    this.launcher = launcher;
+    return this;
+  }
+
+  public void unsetLauncher() {
+    this.launcher = null;
+  }
+
+  /** Returns true if field launcher is set (has been assigned a value) and false otherwise */
+  public boolean isSetLauncher() {
+    return this.launcher != null;
+  }
+
+  public void setLauncherIsSet(boolean value) {
+    if (!value) {
+      this.launcher = null;
+    }
+  }
+
+  /**
    * What a %conf paragraph and the launcher have set for the process.
    */
   @org.apache.thrift.annotation.Nullable
@@ -1008,6 +1096,22 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       }
       break;
 
+    case SILENT:
+      if (value == null) {
+        unsetSilent();
+      } else {
+        setSilent((java.lang.Boolean)value);
+      }
+      break;
+
+    case LAUNCHER:
+      if (value == null) {
+        unsetLauncher();
+      } else {
+        setLauncher((java.lang.String)value);
+      }
+      break;
+
     case PROPERTIES:
       if (value == null) {
         unsetProperties();
@@ -1071,6 +1175,12 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     case LOST:
       return getLost();
 
+    case SILENT:
+      return isSilent();
+
+    case LAUNCHER:
+      return getLauncher();
+
     case PROPERTIES:
       return getProperties();
 
@@ -1118,6 +1228,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       return isSetSessions();
     case LOST:
       return isSetLost();
+    case SILENT:
+      return isSetSilent();
+    case LAUNCHER:
+      return isSetLauncher();
     case PROPERTIES:
       return isSetProperties();
     }
@@ -1281,6 +1395,24 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         return false;
     }
 
+    boolean this_present_silent = true && this.isSetSilent();
+    boolean that_present_silent = true && that.isSetSilent();
+    if (this_present_silent || that_present_silent) {
+      if (!(this_present_silent && that_present_silent))
+        return false;
+      if (this.silent != that.silent)
+        return false;
+    }
+
+    boolean this_present_launcher = true && this.isSetLauncher();
+    boolean that_present_launcher = true && that.isSetLauncher();
+    if (this_present_launcher || that_present_launcher) {
+      if (!(this_present_launcher && that_present_launcher))
+        return false;
+      if (!this.launcher.equals(that.launcher))
+        return false;
+    }
+
     boolean this_present_properties = true && this.isSetProperties();
     boolean that_present_properties = true && that.isSetProperties();
     if (this_present_properties || that_present_properties) {
@@ -1360,6 +1492,14 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     hashCode = hashCode * 8191 + ((isSetLost()) ? 131071 : 524287);
     if (isSetLost())
       hashCode = hashCode * 8191 + lost.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetSilent()) ? 131071 : 524287);
+    if (isSetSilent())
+      hashCode = hashCode * 8191 + ((silent) ? 131071 : 524287);
+
+    hashCode = hashCode * 8191 + ((isSetLauncher()) ? 131071 : 524287);
+    if (isSetLauncher())
+      hashCode = hashCode * 8191 + launcher.hashCode();
 
     hashCode = hashCode * 8191 + ((isSetProperties()) ? 131071 : 524287);
     if (isSetProperties())
@@ -1536,6 +1676,26 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetSilent(), other.isSetSilent());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetSilent()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.silent, other.silent);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetLauncher(), other.isSetLauncher());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetLauncher()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.launcher, other.launcher);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     lastComparison = java.lang.Boolean.compare(isSetProperties(), other.isSetProperties());
     if (lastComparison != 0) {
       return lastComparison;
@@ -1694,6 +1854,22 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         sb.append("null");
       } else {
         sb.append(this.lost);
+      }
+      first = false;
+    }
+    if (isSetSilent()) {
+      if (!first) sb.append(", ");
+      sb.append("silent:");
+      sb.append(this.silent);
+      first = false;
+    }
+    if (isSetLauncher()) {
+      if (!first) sb.append(", ");
+      sb.append("launcher:");
+      if (this.launcher == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.launcher);
       }
       first = false;
     }
@@ -1933,6 +2109,22 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 17: // SILENT
+              if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                struct.silent = iprot.readBool();
+                struct.setSilentIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 18: // LAUNCHER
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.launcher = iprot.readString();
+                struct.setLauncherIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             case 20: // PROPERTIES
               if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
                 struct.properties = new PropertyDiff();
@@ -2064,6 +2256,18 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetSilent()) {
+        oprot.writeFieldBegin(SILENT_FIELD_DESC);
+        oprot.writeBool(struct.silent);
+        oprot.writeFieldEnd();
+      }
+      if (struct.launcher != null) {
+        if (struct.isSetLauncher()) {
+          oprot.writeFieldBegin(LAUNCHER_FIELD_DESC);
+          oprot.writeString(struct.launcher);
+          oprot.writeFieldEnd();
+        }
+      }
       if (struct.properties != null) {
         if (struct.isSetProperties()) {
           oprot.writeFieldBegin(PROPERTIES_FIELD_DESC);
@@ -2122,10 +2326,16 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       if (struct.isSetLost()) {
         optionals.set(7);
       }
-      if (struct.isSetProperties()) {
+      if (struct.isSetSilent()) {
         optionals.set(8);
       }
-      oprot.writeBitSet(optionals, 9);
+      if (struct.isSetLauncher()) {
+        optionals.set(9);
+      }
+      if (struct.isSetProperties()) {
+        optionals.set(10);
+      }
+      oprot.writeBitSet(optionals, 11);
       if (struct.isSetHost()) {
         oprot.writeString(struct.host);
       }
@@ -2163,6 +2373,12 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       if (struct.isSetLost()) {
         oprot.writeString(struct.lost);
       }
+      if (struct.isSetSilent()) {
+        oprot.writeBool(struct.silent);
+      }
+      if (struct.isSetLauncher()) {
+        oprot.writeString(struct.launcher);
+      }
       if (struct.isSetProperties()) {
         struct.properties.write(oprot);
       }
@@ -2189,7 +2405,7 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         struct.setManagerIsSet(true);
         struct.managerSession = iprot.readString();
         struct.setManagerSessionIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(9);
+        java.util.BitSet incoming = iprot.readBitSet(11);
         if (incoming.get(0)) {
           struct.host = iprot.readString();
           struct.setHostIsSet(true);
@@ -2243,6 +2459,14 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
           struct.setLostIsSet(true);
         }
         if (incoming.get(8)) {
+          struct.silent = iprot.readBool();
+          struct.setSilentIsSet(true);
+        }
+        if (incoming.get(9)) {
+          struct.launcher = iprot.readString();
+          struct.setLauncherIsSet(true);
+        }
+        if (incoming.get(10)) {
           struct.properties = new PropertyDiff();
           struct.properties.read(iprot);
           struct.setPropertiesIsSet(true);

@@ -20,6 +20,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final org.apache.thrift.protocol.TField IDLE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("idleMillis", org.apache.thrift.protocol.TType.I64, (short)30);
   private static final org.apache.thrift.protocol.TField STOP_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("stopMillis", org.apache.thrift.protocol.TType.I64, (short)31);
   private static final org.apache.thrift.protocol.TField EVICTABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("evictable", org.apache.thrift.protocol.TType.BOOL, (short)32);
+  private static final org.apache.thrift.protocol.TField AWAITED_WORK_FIELD_DESC = new org.apache.thrift.protocol.TField("awaitedWork", org.apache.thrift.protocol.TType.STRING, (short)40);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ProcessDetailsTupleSchemeFactory();
@@ -31,6 +32,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private long idleMillis; // optional
   private long stopMillis; // optional
   private boolean evictable; // optional
+  private @org.apache.thrift.annotation.Nullable java.lang.String awaitedWork; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -61,7 +63,11 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     /**
      * True if it has variables, but may be stopped for a start that waits for memory.
      */
-    EVICTABLE((short)32, "evictable");
+    EVICTABLE((short)32, "evictable"),
+    /**
+     * The work in the background for which the drain of its manager waits.
+     */
+    AWAITED_WORK((short)40, "awaitedWork");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -91,6 +97,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           return STOP_MILLIS;
         case 32: // EVICTABLE
           return EVICTABLE;
+        case 40: // AWAITED_WORK
+          return AWAITED_WORK;
         default:
           return null;
       }
@@ -141,7 +149,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final int __STOPMILLIS_ISSET_ID = 4;
   private static final int __EVICTABLE_ISSET_ID = 5;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE};
+  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE,_Fields.AWAITED_WORK};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -160,6 +168,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.EVICTABLE, new org.apache.thrift.meta_data.FieldMetaData("evictable", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+    tmpMap.put(_Fields.AWAITED_WORK, new org.apache.thrift.meta_data.FieldMetaData("awaitedWork", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ProcessDetails.class, metaDataMap);
   }
@@ -182,6 +192,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     this.idleMillis = other.idleMillis;
     this.stopMillis = other.stopMillis;
     this.evictable = other.evictable;
+    if (other.isSetAwaitedWork()) {
+      this.awaitedWork = other.awaitedWork;
+    }
   }
 
   @Override
@@ -204,6 +217,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     this.stopMillis = 0;
     setEvictableIsSet(false);
     this.evictable = false;
+    this.awaitedWork = null;
   }
 
   /**
@@ -427,6 +441,37 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __EVICTABLE_ISSET_ID, value);
   }
 
+  /**
+   * The work in the background for which the drain of its manager waits.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getAwaitedWork() {
+    return this.awaitedWork;
+  }
+
+  /**
+   * The work in the background for which the drain of its manager waits.
+   */
+  public ProcessDetails setAwaitedWork(@org.apache.thrift.annotation.Nullable java.lang.String awaitedWork) {
+    this.awaitedWork = awaitedWork;
+    return this;
+  }
+
+  public void unsetAwaitedWork() {
+    this.awaitedWork = null;
+  }
+
+  /** Returns true if field awaitedWork is set (has been assigned a value) and false otherwise */
+  public boolean isSetAwaitedWork() {
+    return this.awaitedWork != null;
+  }
+
+  public void setAwaitedWorkIsSet(boolean value) {
+    if (!value) {
+      this.awaitedWork = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -486,6 +531,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       }
       break;
 
+    case AWAITED_WORK:
+      if (value == null) {
+        unsetAwaitedWork();
+      } else {
+        setAwaitedWork((java.lang.String)value);
+      }
+      break;
+
     }
   }
 
@@ -514,6 +567,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     case EVICTABLE:
       return isEvictable();
 
+    case AWAITED_WORK:
+      return getAwaitedWork();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -540,6 +596,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       return isSetStopMillis();
     case EVICTABLE:
       return isSetEvictable();
+    case AWAITED_WORK:
+      return isSetAwaitedWork();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -620,6 +678,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return false;
     }
 
+    boolean this_present_awaitedWork = true && this.isSetAwaitedWork();
+    boolean that_present_awaitedWork = true && that.isSetAwaitedWork();
+    if (this_present_awaitedWork || that_present_awaitedWork) {
+      if (!(this_present_awaitedWork && that_present_awaitedWork))
+        return false;
+      if (!this.awaitedWork.equals(that.awaitedWork))
+        return false;
+    }
+
     return true;
   }
 
@@ -654,6 +721,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     hashCode = hashCode * 8191 + ((isSetEvictable()) ? 131071 : 524287);
     if (isSetEvictable())
       hashCode = hashCode * 8191 + ((evictable) ? 131071 : 524287);
+
+    hashCode = hashCode * 8191 + ((isSetAwaitedWork()) ? 131071 : 524287);
+    if (isSetAwaitedWork())
+      hashCode = hashCode * 8191 + awaitedWork.hashCode();
 
     return hashCode;
   }
@@ -736,6 +807,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetAwaitedWork(), other.isSetAwaitedWork());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetAwaitedWork()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.awaitedWork, other.awaitedWork);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -803,6 +884,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (!first) sb.append(", ");
       sb.append("evictable:");
       sb.append(this.evictable);
+      first = false;
+    }
+    if (isSetAwaitedWork()) {
+      if (!first) sb.append(", ");
+      sb.append("awaitedWork:");
+      if (this.awaitedWork == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.awaitedWork);
+      }
       first = false;
     }
     sb.append(")");
@@ -920,6 +1011,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 40: // AWAITED_WORK
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.awaitedWork = iprot.readString();
+                struct.setAwaitedWorkIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -983,6 +1082,13 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         oprot.writeBool(struct.evictable);
         oprot.writeFieldEnd();
       }
+      if (struct.awaitedWork != null) {
+        if (struct.isSetAwaitedWork()) {
+          oprot.writeFieldBegin(AWAITED_WORK_FIELD_DESC);
+          oprot.writeString(struct.awaitedWork);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1023,7 +1129,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetEvictable()) {
         optionals.set(6);
       }
-      oprot.writeBitSet(optionals, 7);
+      if (struct.isSetAwaitedWork()) {
+        optionals.set(7);
+      }
+      oprot.writeBitSet(optionals, 8);
       if (struct.isSetCpuUsed()) {
         oprot.writeI64(struct.cpuUsed);
       }
@@ -1051,6 +1160,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetEvictable()) {
         oprot.writeBool(struct.evictable);
       }
+      if (struct.isSetAwaitedWork()) {
+        oprot.writeString(struct.awaitedWork);
+      }
     }
 
     @Override
@@ -1058,7 +1170,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(7);
+        java.util.BitSet incoming = iprot.readBitSet(8);
         if (incoming.get(0)) {
           struct.cpuUsed = iprot.readI64();
           struct.setCpuUsedIsSet(true);
@@ -1095,6 +1207,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         if (incoming.get(6)) {
           struct.evictable = iprot.readBool();
           struct.setEvictableIsSet(true);
+        }
+        if (incoming.get(7)) {
+          struct.awaitedWork = iprot.readString();
+          struct.setAwaitedWorkIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

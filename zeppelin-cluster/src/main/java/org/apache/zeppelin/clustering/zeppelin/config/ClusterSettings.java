@@ -145,7 +145,8 @@ public final class ClusterSettings {
             reader.number("zeppelin.cluster.call.timeout.ms", 10_000, 100),
             reader.number("zeppelin.cluster.placement.wait.ms", 600_000, 0),
             reader.number("zeppelin.cluster.placement.recheck.ms", 1_000, 10),
-            reader.whole(InterpreterSettings.CLOSE_TIMEOUT, 30_000, 100));
+            reader.whole(InterpreterSettings.CLOSE_TIMEOUT, 30_000, 100),
+            reader.number("zeppelin.cluster.interpreter.grace.ms", 120_000, 0));
     this.rpcClients = ConnectionReader.clients(rpcLimits);
     this.recoveryStorage = reader.text("zeppelin.recovery.storage.class", "");
     this.keepOnStop = reader.flag("zeppelin.cluster.interpreter.keep.on.stop");

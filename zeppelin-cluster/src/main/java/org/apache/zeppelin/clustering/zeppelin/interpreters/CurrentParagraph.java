@@ -41,6 +41,9 @@ public final class CurrentParagraph {
   /** The runs that have begun again. The scheduler of their next interpreter has no such job. */
   private final Map<Thread, BegunAgain> begunAgain = new ConcurrentHashMap<>();
 
+  /** Set if the thread with which Zeppelin follows the status of the run has failed. */
+  private final ThreadLocal<Boolean> unwatched = new ThreadLocal<>();
+
   private final ThreadLocal<String> recoveredGroup = new ThreadLocal<>();
   private final Supplier<RemoteInterpreterProcessListener> listener;
 
@@ -79,6 +82,7 @@ public final class CurrentParagraph {
     process.remove();
     timesSent.remove();
     unsentBegins.remove();
+    unwatched.remove();
     begunAgain.remove(Thread.currentThread());
   }
 
@@ -127,11 +131,17 @@ public final class CurrentParagraph {
         .collect(Collectors.toList());
   }
 
+  /** Called when the run waits for a silent process. Returns true if it was never sent. */
+  boolean waitsUnsent() {
+    unwatched.set(true);
+    return unsentBegins.get() != null;
+  }
+
   /** Called before the calling thread sends a request to a process. */
   public void sends() {
     Integer begins = unsentBegins.get();
     unsentBegins.remove();
-    if (begins != null && begins > 1) {
+    if (begins != null && (begins > 1 || unwatched.get() != null)) {
       // Zeppelin requests the status of the run from the process that has ended.
       Paragraph paragraph = running.get();
       synchronized (paragraph) {

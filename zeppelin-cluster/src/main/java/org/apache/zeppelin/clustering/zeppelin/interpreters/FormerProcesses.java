@@ -25,6 +25,8 @@ import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.probe.ConnectProbe;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
@@ -62,6 +64,10 @@ public final class FormerProcesses {
 
   /** True when the host name or address belongs to this machine. */
   public boolean isThisHost(String host) {
+    return isLocal(host);
+  }
+
+  static boolean isLocal(String host) {
     try {
       return isThisHost(InetAddress.getByName(host));
     } catch (UnknownHostException e) {
@@ -162,6 +168,8 @@ public final class FormerProcesses {
       socket.open();
       RemoteInterpreterService.Client client =
           new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
+      // A process that hangs would execute a waiting request later, perhaps under another manager.
+      client.getStatus(APPLICATION, APPLICATION);
       client.reconnect(eventHost, eventPort);
       keepValues(process, client, lost);
     } catch (TException e) {
@@ -310,6 +318,10 @@ public final class FormerProcesses {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  Probe.Outcome probe(ProcessEntry process) {
+    return new ConnectProbe(CONNECT_TIMEOUT_MILLIS).probe(process.getHost(), process.getPort());
   }
 
   private static void pause() throws IOException {

@@ -45,6 +45,7 @@ public final class InterpreterProcessProvider {
   private final AngularVariables variables;
   private final LiveOutput output;
   private final ProcessLinks links;
+  private final SilentProcesses silence;
 
   public InterpreterProcessProvider(
       InterpreterCluster cluster,
@@ -53,7 +54,8 @@ public final class InterpreterProcessProvider {
       CurrentParagraph paragraph,
       AngularVariables variables,
       LiveOutput output,
-      ProcessLinks links) {
+      ProcessLinks links,
+      SilentProcesses silence) {
     this.cluster = cluster;
     this.groups = groups;
     this.inPlace = inPlace;
@@ -61,6 +63,7 @@ public final class InterpreterProcessProvider {
     this.variables = variables;
     this.output = output;
     this.links = links;
+    this.silence = silence;
   }
 
   /**
@@ -121,7 +124,8 @@ public final class InterpreterProcessProvider {
         return place.get().zeppelins();
       }
       AttachedProcesses.Place present =
-          inPlace.put(new AttachedProcesses.Place(process, links.to(group, process, properties)));
+          inPlace.put(
+              new AttachedProcesses.Place(process, links.to(group, process, properties, silence)));
       // Read the URL after put(): the watch of the process reports only later changes to the group.
       cluster.processes().webUrlOf(present.process()).ifPresent(group::setWebUrl);
       return present.zeppelins();

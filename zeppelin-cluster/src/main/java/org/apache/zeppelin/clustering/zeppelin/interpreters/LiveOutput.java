@@ -125,6 +125,11 @@ public final class LiveOutput implements MetadataListener {
     }
   }
 
+  /** Shows the output of the calling thread's run again, after a notice has replaced it. */
+  void showAgain() {
+    Optional.ofNullable(ofThread.get()).ifPresent(Stream::requestWhole);
+  }
+
   /** Ends the run of the calling thread, if it has one. */
   void end() {
     Stream stream = ofThread.get();
@@ -205,6 +210,12 @@ public final class LiveOutput implements MetadataListener {
       return;
     }
     RunningProcess now = RunningProcess.of(after.get());
+    if (before.get().getValue().getProcess().isSilent()
+        && !after.get().getValue().getProcess().isSilent()) {
+      streams.values().stream()
+          .filter(stream -> stream.isRun() && stream.process.ref().equals(now.ref()))
+          .forEach(Stream::requestWhole);
+    }
     if (now.managerSession().equals(RunningProcess.of(before.get()).managerSession())) {
       return;
     }

@@ -65,6 +65,7 @@ final class ProcessCalls {
   private final Set<Line> all = new HashSet<>();
   private Optional<Optional<String>> carrier = Optional.empty();
   private boolean closed;
+  private int breaks;
 
   /**
    * @param name of the process, for messages
@@ -128,6 +129,8 @@ final class ProcessCalls {
   }
 
   private <R> R callOnce(RemoteFunction<R, Client> function, int attempt) {
+    int breaksBefore = breaks();
+    int counted;
     Line line;
     try {
       line = take();
@@ -143,13 +146,15 @@ final class ProcessCalls {
       throw new RuntimeException(e.getErrorMessage(), e);
     } catch (Exception e) {
       drop(line);
-      if (attempt == ATTEMPTS) {
+      // A long run survives any number of silences.
+      counted = breaks() == breaksBefore ? attempt : 0;
+      if (counted == ATTEMPTS) {
         throw new RuntimeException("The connection to " + name + " broke: " + e, e);
       }
       LOGGER.info(
           "Connection to process broken process={} attempt={}: {}", name, attempt, e.toString());
     }
-    return callOnce(function, attempt + 1);
+    return callOnce(function, counted + 1);
   }
 
   private Line take() throws IOException, TTransportException {
@@ -182,7 +187,8 @@ final class ProcessCalls {
     if (through.isPresent()) {
       LOGGER.info("Call process over TLS process={} through={}", name, through.get());
     } else {
-      LOGGER.warn("Call process in clear process={}: no server runs on its machine", name);
+      LOGGER.warn(
+          "Call process in clear process={}: TLS is off, or no server runs on its machine", name);
     }
   }
 
@@ -228,9 +234,21 @@ final class ProcessCalls {
 
   /** Closes all connections; calls in progress fail. */
   void close() {
-    List<Line> open;
     synchronized (this) {
       closed = true;
+    }
+    breakAll();
+  }
+
+  private synchronized int breaks() {
+    return breaks;
+  }
+
+  /** Closes all connections; calls in progress open new ones. */
+  void breakAll() {
+    List<Line> open;
+    synchronized (this) {
+      breaks++;
       idle.clear();
       open = List.copyOf(all);
     }

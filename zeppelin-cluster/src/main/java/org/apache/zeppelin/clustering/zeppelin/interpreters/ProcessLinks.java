@@ -85,12 +85,25 @@ public final class ProcessLinks {
    * AttachedProcess}.
    */
   RemoteInterpreterProcess to(
-      ManagedInterpreterGroup group, RunningProcess process, Properties properties) {
+      ManagedInterpreterGroup group,
+      RunningProcess process,
+      Properties properties,
+      SilentProcesses silence) {
     RemoteInterpreterProcess own = group.getRemoteInterpreterProcess();
     int poolSize = number(properties, POOL_SIZE, DEFAULT_POOL_SIZE);
     Optional<ProcessCalls> calls =
-        ProcessCalls.to(
-            connector, process.interpreterGroupId(), process.host(), process.port(), poolSize);
+        opener(process)
+            .map(
+                opener ->
+                    new ProcessCalls(
+                        process.interpreterGroupId()
+                            + " at "
+                            + process.host()
+                            + ":"
+                            + process.port(),
+                        poolSize,
+                        wanted -> silence.connect(process.ref(), opener, wanted),
+                        System::nanoTime));
     // A process that an administrator started may be on another machine than its manager.
     boolean distant =
         calls.isPresent() && group.getInterpreterSetting().getOption().isExistingProcess();
@@ -109,6 +122,19 @@ public final class ProcessLinks {
         settings.getInterpreterEventServer().getHost(),
         settings.getInterpreterEventServer().getPort(),
         this::disconnect);
+  }
+
+  /** Empty for a process on this machine. Zeppelin's own connections have no timeout. */
+  private Optional<ProcessCalls.Opener> opener(RunningProcess process) {
+    String host = process.host();
+    if (throughServers(host)) {
+      return Optional.of(
+          wanted ->
+              connector.get().connect(process.interpreterGroupId(), host, process.port(), wanted));
+    }
+    return FormerProcesses.isLocal(host)
+        ? Optional.empty()
+        : Optional.of(wanted -> ProcessConnector.inClear(host, process.port()));
   }
 
   private static int number(Properties properties, String name, int otherwise) {

@@ -79,6 +79,7 @@ public final class SharedValues implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     List<Call<List<String>>> calls =
         processes.running().stream()
+            .filter(process -> !process.isSilent())
             .filter(process -> !process.getInterpreterGroupId().equals(interpreterGroupId))
             .map(process -> new Call<>(process, Client::resourcePoolGetAll))
             .collect(Collectors.toList());

@@ -78,4 +78,9 @@ class UnownedProcess extends RemoteInterpreterRunningProcess {
   final void hangUp() {
     calls.ifPresent(ProcessCalls::close);
   }
+
+  /** Makes the calls in progress start again on new connections. */
+  final void breakCalls() {
+    calls.ifPresent(ProcessCalls::breakAll);
+  }
 }

@@ -139,6 +139,16 @@ public final class ZeppelinGroups implements LocalGroups {
   }
 
   @Override
+  public void silent(String interpreterGroupId, long epoch) {
+    inPlace
+        .get(interpreterGroupId)
+        .filter(
+            place ->
+                place.process().epoch() == epoch && place.zeppelins() instanceof UnownedProcess)
+        .ifPresent(place -> ((UnownedProcess) place.zeppelins()).breakCalls());
+  }
+
+  @Override
   public void forget(String interpreterGroupId, long epoch, String reason) {
     remove(interpreterGroupId, epoch, reason, session -> {}).ifPresent(place -> place.end(reason));
   }

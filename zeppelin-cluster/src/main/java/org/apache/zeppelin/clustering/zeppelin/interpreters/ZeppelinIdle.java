@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
+import org.apache.zeppelin.clustering.interpreters.Supervisor;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
@@ -27,7 +29,6 @@ import org.slf4j.LoggerFactory;
 public final class ZeppelinIdle implements LocalIdle {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinIdle.class);
-  private static final String MARKDOWN = "org.apache.zeppelin.markdown.Markdown";
 
   private final InterpreterSettingManager settings;
   private final ZeppelinGroups groups;
@@ -81,13 +82,13 @@ public final class ZeppelinIdle implements LocalIdle {
 
   @Override
   public boolean hasVariables(ProcessEntry process) {
-    return !classes(process).equals(Set.of(MARKDOWN));
+    return Supervisor.hasVariables(process);
   }
 
   @Override
-  public boolean worksInBackground(ProcessEntry process, boolean cautious) {
+  public Optional<String> backgroundWork(ProcessEntry process, boolean cautious) {
     if (!hasVariables(process)) {
-      return false;
+      return Optional.empty();
     }
     Set<String> names = new HashSet<>(classes(process));
     Optional.ofNullable(settings.get(process.getSettingId()))
@@ -107,7 +108,9 @@ public final class ZeppelinIdle implements LocalIdle {
     if (!work.isEmpty()) {
       LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);
     }
-    return !work.isEmpty();
+    return work.stream()
+        .findFirst()
+        .map(answer -> Words.printable(answer.replace(BackgroundWork.ACTIVE, "")));
   }
 
   private static Set<String> classes(ProcessEntry process) {

@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
+import org.apache.zeppelin.clustering.probe.ConnectProbe;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.slf4j.Logger;
@@ -29,12 +25,6 @@ final class ZeppelinProcess implements LocalProcess {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcess.class);
   private static final int CONNECT_MILLIS = 1_000;
-
-  /**
-   * Time without an answer after which a process is given up. It is longer than a short network
-   * interruption, because a process that is given up is ended and its data is lost.
-   */
-  private static final long SILENCE_SECONDS = 10;
 
   /**
    * How long a process keeps the result of a run for the next owner of the note. A longer time
@@ -51,11 +41,9 @@ final class ZeppelinProcess implements LocalProcess {
   private final boolean existing;
   private final PropertyDiff properties;
   private final Consumer<RemoteInterpreterProcess> disconnect;
-  private final LivenessCheck silence;
 
   /**
    * @param disconnect closes Zeppelin's connections to a process
-   * @param nanoTicker monotonic clock in nanoseconds
    */
   ZeppelinProcess(
       String interpreterGroupId,
@@ -63,11 +51,10 @@ final class ZeppelinProcess implements LocalProcess {
       Optional<ProcessHandle> handle,
       boolean existing,
       PropertyDiff properties,
-      Consumer<RemoteInterpreterProcess> disconnect,
-      LongSupplier nanoTicker) {
+      Consumer<RemoteInterpreterProcess> disconnect) {
     this.properties = properties;
     this.disconnect = disconnect;
-    this.silence = new LivenessCheck(nanoTicker, TimeUnit.SECONDS.toNanos(SILENCE_SECONDS));
+
     this.interpreterGroupId = interpreterGroupId;
     this.process = process;
     this.handle = handle;
@@ -100,25 +87,16 @@ final class ZeppelinProcess implements LocalProcess {
   }
 
   @Override
-  public boolean alive() {
-    return handle.map(ProcessHandle::isAlive).orElseGet(() -> silence.alive(ask()));
-  }
-
-  private LivenessCheck.Answer ask() {
-    // For a process that was submitted to a cluster manager, isRunning() describes only the
-    // submission.
-    if (!(process instanceof ExecRemoteInterpreterProcess) && process.isRunning()) {
-      return LivenessCheck.Answer.ANSWERS;
+  public Probe.Outcome probe() {
+    if (handle.isPresent()) {
+      return handle.get().isAlive() ? Probe.Outcome.ANSWERS : Probe.Outcome.REFUSED;
     }
-    // Zeppelin reports only that it could not connect. Here, a refusal and a timeout are different.
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host(), port()), CONNECT_MILLIS);
-      return LivenessCheck.Answer.ANSWERS;
-    } catch (ConnectException e) {
-      return LivenessCheck.Answer.REFUSES;
-    } catch (IOException e) {
-      return LivenessCheck.Answer.SILENT;
-    }
+    // These report only the submission to a cluster manager, or make the same connection as below.
+    boolean launcherTells =
+        !(process instanceof ExecRemoteInterpreterProcess || process instanceof UnownedProcess);
+    return launcherTells && process.isRunning()
+        ? Probe.Outcome.ANSWERS
+        : new ConnectProbe(CONNECT_MILLIS).probe(host(), port());
   }
 
   @Override

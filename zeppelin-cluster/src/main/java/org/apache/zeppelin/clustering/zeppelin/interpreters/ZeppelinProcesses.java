@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -116,8 +117,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
           handle,
           existing,
           PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
-          links::disconnect,
-          System::nanoTime);
+          links::disconnect);
     } catch (IOException | RuntimeException e) {
       // Zeppelin keeps the process object of a failed start, and the next start must not reuse it.
       discard(group, older);
@@ -130,10 +130,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   @Override
   public LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException {
     String group = process.getInterpreterGroupId();
-    if (!plausible(process)) {
-      throw new IOException(
-          "its process on " + process.getHost() + ", pid " + process.getPid() + ", has ended");
-    }
+
     former.reconnect(
         process,
         settings.getInterpreterEventServer().getHost(),
@@ -146,13 +143,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
             ? ProcessHandle.of(process.getPid())
             : Optional.empty();
     return new ZeppelinProcess(
-        group,
-        link,
-        handle,
-        false,
-        RunningProcess.propertiesOf(process),
-        links::disconnect,
-        System::nanoTime);
+        group, link, handle, false, RunningProcess.propertiesOf(process), links::disconnect);
   }
 
   /** See {@link LiveOutput.Request}. */
@@ -245,8 +236,13 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   }
 
   @Override
-  public boolean reachable(ProcessEntry process) {
-    return plausible(process) && former.answers(process);
+  public Probe.Outcome probe(ProcessEntry process) {
+    return plausible(process) ? former.probe(process) : Probe.Outcome.REFUSED;
+  }
+
+  @Override
+  public boolean runsHere(ProcessEntry process) {
+    return ProcessIdentity.mayBe(process.getPid(), process.getInterpreterGroupId());
   }
 
   @Override

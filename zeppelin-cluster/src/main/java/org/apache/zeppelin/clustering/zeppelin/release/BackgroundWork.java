@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
@@ -19,6 +20,11 @@ public final class BackgroundWork extends Application {
   /** Part of the answer if there is work. */
   public static final String ACTIVE = "Not idle: Spark has active ";
 
+  private static final String QUERY = "stream execution thread for ";
+  private static final String DSTREAM = "RecurringTimer - JobGenerator";
+  private static final int MOST_NAMES = 20;
+  private static final int MOST_NAME_CHARS = 100;
+
   public BackgroundWork(ApplicationContext context) {
     super(context);
   }
@@ -32,7 +38,11 @@ public final class BackgroundWork extends Application {
   public void unload() throws ApplicationException {
     String work;
     try {
-      work = hasStreams() ? "streaming queries" : hasJobs() ? "jobs" : hasDriver() ? "drivers" : "";
+      String streams = streams();
+      work =
+          !streams.isEmpty()
+              ? "streaming queries: " + streams
+              : hasJobs() ? "jobs" : hasDriver() ? "drivers" : "";
     } catch (ReflectiveOperationException | LinkageError e) {
       throw new ApplicationException("Spark does not tell its jobs: " + e, e);
     }
@@ -45,13 +55,17 @@ public final class BackgroundWork extends Application {
   }
 
   /** A query has its thread also between two batches, in any session and language. */
-  private static boolean hasStreams() {
+  private static String streams() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
-        .anyMatch(
-            name ->
-                name.startsWith("stream execution thread for ")
-                    || name.startsWith("RecurringTimer - JobGenerator"));
+        .filter(name -> name.startsWith(QUERY) || name.startsWith(DSTREAM))
+        .map(name -> name.startsWith(QUERY) ? name.substring(QUERY.length()) : "DStream")
+        // The ids follow the name, if the query has one.
+        .map(name -> name.replaceFirst(" \\[id = .*", "").replaceFirst("^\\[id = ([^,]*).*", "$1"))
+        .map(name -> name.substring(0, Math.min(name.length(), MOST_NAME_CHARS)))
+        .sorted()
+        .limit(MOST_NAMES)
+        .collect(Collectors.joining(", "));
   }
 
   /** Does not create a context. */

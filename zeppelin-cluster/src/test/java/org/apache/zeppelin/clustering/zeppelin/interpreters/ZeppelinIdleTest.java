@@ -22,7 +22,8 @@ public class ZeppelinIdleTest {
     ZeppelinProcesses processes = mock(ZeppelinProcesses.class);
     when(processes.backgroundWork(process)).thenReturn(List.of(answers));
     return new ZeppelinIdle(mock(InterpreterSettingManager.class), null, processes)
-        .worksInBackground(process, cautious);
+        .backgroundWork(process, cautious)
+        .isPresent();
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.doAnswer;
@@ -17,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterRunningProcess;
 import org.junit.Test;
@@ -34,18 +35,12 @@ public class ZeppelinProcessTest {
     when(submitted.getHost()).thenReturn("127.0.0.1");
     ZeppelinProcess process =
         new ZeppelinProcess(
-            "spark",
-            submitted,
-            Optional.empty(),
-            false,
-            PropertyDiffs.none(),
-            ended -> {},
-            System::nanoTime);
+            "spark", submitted, Optional.empty(), false, PropertyDiffs.none(), ended -> {});
     try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       when(submitted.getPort()).thenReturn(socket.getLocalPort());
-      assertTrue(process.alive());
+      assertEquals(Probe.Outcome.ANSWERS, process.probe());
     }
-    assertFalse(process.alive());
+    assertEquals(Probe.Outcome.REFUSED, process.probe());
   }
 
   @Test
@@ -53,19 +48,11 @@ public class ZeppelinProcessTest {
     ExecRemoteInterpreterProcess distant = mock(ExecRemoteInterpreterProcess.class);
     // The lookup of this name fails without a query.
     when(distant.getHost()).thenReturn("[unknown");
-    AtomicLong nanos = new AtomicLong();
+
     ZeppelinProcess process =
         new ZeppelinProcess(
-            "spark",
-            distant,
-            Optional.empty(),
-            false,
-            PropertyDiffs.none(),
-            ended -> {},
-            nanos::get);
-    assertTrue(process.alive());
-    nanos.set(TimeUnit.SECONDS.toNanos(10));
-    assertFalse(process.alive());
+            "spark", distant, Optional.empty(), false, PropertyDiffs.none(), ended -> {});
+    assertEquals(Probe.Outcome.SILENT, process.probe());
   }
 
   private static final class Exit extends CompletableFuture<ProcessHandle> {
@@ -105,13 +92,7 @@ public class ZeppelinProcessTest {
 
   private static void stop(ProcessHandle handle, RemoteInterpreterRunningProcess process) {
     new ZeppelinProcess(
-            "python",
-            process,
-            Optional.of(handle),
-            false,
-            PropertyDiffs.none(),
-            ended -> {},
-            System::nanoTime)
+            "python", process, Optional.of(handle), false, PropertyDiffs.none(), ended -> {})
         .stop();
   }
 

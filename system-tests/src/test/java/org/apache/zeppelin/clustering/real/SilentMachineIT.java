@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.AfterClass;
+import org.junit.Before;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Tests the processes of machine 3 while it is off the network, without power, or drained. They run
+ * Python if the Zeppelin has it, and otherwise {@code %sample}.
+ */
+public class SilentMachineIT {
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static RealCluster cluster;
+  private static boolean python;
+
+  /** A paragraph that was started. It is read through server 1. */
+  private static final class Started {
+    final String note;
+    final String paragraph;
+
+    Started(int server, String note, String text) throws Exception {
+      this.note = note;
+      this.paragraph = cluster.paragraph(server, note, text);
+      cluster.start(server, note, paragraph);
+    }
+
+    JsonObject await(String text) throws Exception {
+      return cluster.await(
+          text,
+          120,
+          250,
+          () -> cluster.paragraphOf(1, note, paragraph),
+          it -> it.toString().contains(text));
+    }
+
+    void awaitNotice() throws Exception {
+      await("Waiting for machine " + cluster.host(3));
+    }
+
+    String awaitEnd(String status) throws Exception {
+      JsonObject ended =
+          cluster.await(
+              "the end of the run",
+              120,
+              250,
+              () -> cluster.paragraphOf(1, note, paragraph),
+              it -> it.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      assertEquals(ended.toString(), status, ended.get("status").getAsString());
+      return String.join("|", ShownParagraph.outputOf(ended)).trim();
+    }
+  }
+
+  @BeforeClass
+  public static void up() throws Exception {
+    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    cluster =
+        RealCluster.onMachines(
+            FOLDER.newFolder().toPath(),
+            3,
+            "--set",
+            "zeppelin.cluster.placement.policy=local-first",
+            "--set",
+            "zeppelin.cluster.interpreter.grace.ms=50000",
+            "--set",
+            "zeppelin.cluster.interpreter.tls="
+                + System.getProperty("cluster.interpreter.tls", "prefer"));
+    python = cluster.get(1, "/interpreter").getAsJsonObject().has("python");
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Before
+  public void awaitAllServers() throws Exception {
+    cluster.awaitOnline(3);
+  }
+
+  @Test
+  public void fifteenSecondsWithoutNetworkCostNothing() throws Exception {
+    cluster.run(1, "%sample pid").success();
+    String ofSick = onMachine3("blip");
+    String watched = withVariable(1, "blip");
+    String idle = withVariable(2, "blip");
+    JsonElement pid = cluster.process(1, "blip").get("pid");
+    try (Browser browser = Browser.open(cluster, 2, watched)) {
+      List<Started> running = List.of(printing(1, watched, "blip"), printing(3, ofSick, "blip"));
+      Started waiting;
+      cluster.script("unplug", "3");
+      try {
+        Started elsewhere =
+            new Started(
+                1,
+                cluster.await(
+                    "a new note", () -> cluster.note(1, "other" + System.nanoTime()), any -> true),
+                "%sample sleep 15000");
+        on("touch /tmp/blip-second");
+        for (Started run : running) {
+          run.awaitNotice();
+        }
+        Started cancelled = new Started(2, idle, "%blip " + (python ? "x = 0" : "set x 0"));
+        cancelled.awaitNotice();
+        cluster.delete(2, "/notebook/job/" + idle + "/" + cancelled.paragraph);
+        cancelled.awaitEnd("ABORT");
+        waiting = new Started(2, idle, get("blip"));
+        waiting.awaitNotice();
+        assertTrue(cluster.statusOfProcess("blip").get("silent").getAsBoolean());
+        elsewhere.awaitEnd("FINISHED");
+      } finally {
+        cluster.script("plug", "3");
+      }
+
+      cluster.await(
+          "the output in the page",
+          () -> new ShownParagraph(browser, running.get(0).paragraph).output(),
+          List.of("TEXT one\ntwo\n")::equals);
+      on("touch /tmp/blip-third");
+      for (Started run : running) {
+        assertEquals("TEXT one\ntwo\nthree", run.awaitEnd("FINISHED"));
+        assertEquals("begun", on("cat /tmp/" + run.note));
+      }
+      assertEquals("TEXT 42", waiting.awaitEnd("FINISHED"));
+    }
+    awaitManager3("blip");
+    assertEquals(pid, cluster.process(1, "blip").get("pid"));
+    assertEquals("TEXT 42", new Started(3, ofSick, get("blip")).awaitEnd("FINISHED"));
+  }
+
+  @Test
+  public void aLongSilenceEndsOnlyTheProcessesThatAreNeeded() throws Exception {
+    String unneeded = onMachine3("unneeded");
+    String restarted = onMachine3("restarted");
+    onMachine3("needed");
+    String needed = withVariable(1, "needed");
+    String markdown = cluster.note(3, "markdown");
+    new Started(3, markdown, "%md text").awaitEnd("FINISHED");
+    awaitManager3("md");
+    List<JsonElement> replaced = new ArrayList<>();
+    for (String setting : List.of("restarted", "needed", "md")) {
+      replaced.add(cluster.process(1, setting).get("pid"));
+    }
+    Started running = printing(1, needed, "needed");
+    cluster.script("unplug", "3");
+    try {
+      running.awaitNotice();
+      Started unsent = new Started(2, cluster.note(2, "unsent"), set("needed"));
+      new Started(1, markdown, "%md text").awaitEnd("FINISHED");
+      new Started(1, restarted, get("restarted")).awaitNotice();
+      cluster.put(1, "/interpreter/setting/restart/restarted", Map.of("noteId", restarted));
+      assertContains(
+          "it was restarted", new Started(1, restarted, set("restarted")).awaitEnd("FINISHED"));
+      assertEquals(
+          "all this is within the grace time",
+          "RUNNING",
+          running.await("status").get("status").getAsString());
+
+      assertContains("did not answer for", running.awaitEnd("ERROR"));
+      assertContains("did not answer for", unsent.awaitEnd("FINISHED"));
+    } finally {
+      cluster.script("plug", "3");
+    }
+    awaitManager3("unneeded");
+    assertEquals("TEXT 42", new Started(1, unneeded, get("unneeded")).awaitEnd("FINISHED"));
+    for (JsonElement pid : replaced) {
+      cluster.await(
+          "the end of a replaced process", () -> on("test ! -e /proc/" + pid), String::isEmpty);
+    }
+  }
+
+  @Test
+  public void aRebootEndsTheWait() throws Exception {
+    onMachine3("rebooted");
+    String note = withVariable(1, "rebooted");
+    Started running = printing(1, note, "rebooted");
+    cluster.script("power-off", "3");
+    try {
+      running.awaitNotice();
+    } finally {
+      cluster.script("boot", "3");
+    }
+    assertContains("has ended with its", running.awaitEnd("ERROR"));
+    assertContains(
+        "has ended with its", new Started(1, note, set("rebooted")).awaitEnd("FINISHED"));
+  }
+
+  @Test
+  public void aServerTakesItsProcessBackAfterADrainAndARestart() throws Exception {
+    String note = onMachine3("drained");
+    cluster.script("drain", "3");
+    cluster.script("stop", "3");
+    assertEquals("TEXT 42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
+    cluster.script("start", "3");
+
+    awaitManager3("drained");
+    cluster.await(
+        "its memory", () -> cluster.statusOfProcess("drained"), it -> it.has("memoryUsed"));
+    assertEquals("TEXT 42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
+  }
+
+  /** Creates a setting with a session for each note, and returns the note that has started it. */
+  private static String onMachine3(String name) throws Exception {
+    JsonObject setting = cluster.setting(3, python ? "python" : "sample");
+    setting.addProperty("name", name);
+    setting.add("dependencies", new JsonArray());
+    setting.getAsJsonObject("option").addProperty("perNote", "scoped");
+    RealCluster.setProperty(setting, "zeppelin.cluster.warm", "false");
+    RealCluster.setProperty(setting, "zeppelin.python", "/usr/bin/python3");
+    RealCluster.setProperty(setting, "zeppelin.python.useIPython", "false");
+    cluster.post(3, "/interpreter/setting", setting);
+    cluster.await(
+        "the load of server 3",
+        () -> cluster.server(3, 3),
+        it -> it.get("memoryCapacity").getAsLong() > 0);
+    String note = withVariable(3, name);
+    assertEquals(cluster.id(3), cluster.process(3, name).get("server").getAsString());
+    return note;
+  }
+
+  private static String withVariable(int owner, String setting) throws Exception {
+    String note = cluster.note(owner, setting + owner);
+    new Started(owner, note, set(setting)).awaitEnd("FINISHED");
+    return note;
+  }
+
+  /** Starts a run that prints three lines, the later ones when a file exists. */
+  private static Started printing(int server, String note, String setting) throws Exception {
+    String text =
+        python
+            ? "import os, time\nos.system('echo begun >>/tmp/NOTE')\nprint('one')\n"
+                + "while not os.path.exists('FILE-second'): time.sleep(0.1)\nprint('two')\n"
+                + "while not os.path.exists('FILE-third'): time.sleep(0.1)\nprint('three')"
+            : "append /tmp/NOTE begun\necho one\nwait FILE-second\necho two\nwait FILE-third\necho three";
+    Started run =
+        new Started(
+            server,
+            note,
+            "%" + setting + " " + text.replace("FILE", "/tmp/" + setting).replace("NOTE", note));
+    cluster.await("the run", () -> on("cat /tmp/" + note), "begun"::equals);
+    run.await("RUNNING");
+    // An edit saves the note, with this status.
+    cluster.paragraph(server, note, "");
+    return run;
+  }
+
+  private static void awaitManager3(String setting) throws Exception {
+    cluster.await(
+        "server 3 as the manager",
+        () -> cluster.process(1, setting).get("server").getAsString(),
+        cluster.id(3)::equals);
+  }
+
+  private static String set(String setting) {
+    return "%" + setting + (python ? " x = 42" : " set x 42");
+  }
+
+  private static String get(String setting) {
+    return "%" + setting + (python ? " print(x)" : " get x");
+  }
+
+  private static String on(String command) throws IOException, InterruptedException {
+    return cluster.script("run", "3", command).trim();
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text, text.contains(part));
+  }
+}

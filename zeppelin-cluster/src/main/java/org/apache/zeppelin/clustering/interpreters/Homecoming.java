@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a server that returns take back the processes of its machine, where it can watch their pids.
+ * It asks their managers to hand them over, so two servers never connect to a process at once. A
+ * process that an administrator moves later stays where it is. Thread-safe.
+ */
+final class Homecoming {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Homecoming.class);
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final LocalInterpreters local;
+  private final ProcessControl control;
+  private final AtomicBoolean checking = new AtomicBoolean();
+
+  // Used by one check at a time.
+  private final Set<ProcessRef> wanted = new HashSet<>();
+  private Optional<String> onlineSession = Optional.empty();
+
+  Homecoming(Metadata metadata, Servers servers, LocalInterpreters local, ProcessControl control) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.local = local;
+    this.control = control;
+  }
+
+  /** Call this at intervals. Blocks, unless another call is under way. */
+  void check() {
+    if (checking.compareAndSet(false, true)) {
+      try {
+        Optional<String> session = servers.session();
+        if (session.isPresent()) {
+          endMissing();
+          takeBack(session.filter(any -> servers.drain().isEmpty()));
+        }
+      } catch (MetadataException e) {
+        LOGGER.debug("Processes of this machine not checked", e);
+      } finally {
+        checking.set(false);
+      }
+    }
+  }
+
+  /** A pod returns with another address, so the former one never refuses a connection. */
+  private void endMissing() {
+    for (Entry entry : metadata.local().list(Keys.PROCESS_PREFIX)) {
+      ProcessEntry process = entry.getValue().getProcess();
+      if (ProcessDirectory.isSilent(process)
+          && servers.id().equals(process.getLauncher())
+          && !local.runsHere(process)) {
+        control.lost(
+            RunningProcess.of(entry),
+            "the process has ended with its machine " + ProcessLife.machineOf(process));
+      }
+    }
+  }
+
+  private void takeBack(Optional<String> session) {
+    if (!session.equals(onlineSession)) {
+      wanted.clear();
+      if (session.isPresent()) {
+        Set<LaunchedProcess> here = Set.copyOf(local.launched());
+        for (Entry entry : metadata.latest().list(Keys.PROCESS_PREFIX)) {
+          ProcessEntry process = entry.getValue().getProcess();
+          if (here.contains(
+              new LaunchedProcess(process.getPid(), process.getInterpreterGroupId()))) {
+            wanted.add(ProcessCommands.ref(entry));
+          }
+        }
+      }
+      onlineSession = session;
+    }
+    wanted.removeIf(this::isHome);
+  }
+
+  /** Requests the process if a server on another machine manages it. */
+  private boolean isHome(ProcessRef ref) {
+    MetadataView view = metadata.local();
+    Optional<RunningProcess> process =
+        view.get(Keys.process(ref.getInterpreterGroupId()))
+            .filter(entry -> entry.getEpoch() == ref.getEpoch())
+            .map(RunningProcess::of);
+    if (process.isEmpty()) {
+      return true;
+    }
+    if (Machine.same(host(process.get().manager()), host(servers.id()))) {
+      // Until then, the leader can still take it.
+      return view.session(process.get().managerSession()).isPresent();
+    }
+    try {
+      control.move(process.get(), servers.id());
+      return true;
+    } catch (IOException | ServerChangeException e) {
+      LOGGER.debug("Process not taken back yet process={}: {}", ref, e.getMessage());
+      return false;
+    }
+  }
+
+  private static String host(String server) {
+    return server.substring(0, server.lastIndexOf(':'));
+  }
+}

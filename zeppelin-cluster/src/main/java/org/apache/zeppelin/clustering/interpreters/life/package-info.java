@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The decisions of a server about the interpreter processes that it manages. Nothing here has a
+ * thread, clock or socket.
+ *
+ * <p>{@link ProcessLife} is the state machine of one process, and {@link Lives} has those of one
+ * server. They read a {@link Situation}, and return each {@link Effect} that the caller must
+ * execute. {@link StopCause} lists how stops differ.
+ */
+package org.apache.zeppelin.clustering.interpreters.life;

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.ProcessConnection;
+import org.apache.zeppelin.clustering.interpreters.ProcessUse;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.notebook.Paragraph;
+
+/**
+ * Lets a run wait while its process does not answer, and shows the reason in its paragraph. Any
+ * other call fails at once, because it would hold up the edits of a browser. Thread-safe.
+ */
+@TouchesZeppelin("let a paragraph wait for a silent machine")
+public final class SilentProcesses implements ProcessUse.Patience {
+  private final InterpreterCluster cluster;
+  private final CurrentParagraph current;
+  private final LiveOutput output;
+  private final long graceMillis;
+  private final LongSupplier nanoTicker;
+
+  public SilentProcesses(
+      InterpreterCluster cluster,
+      CurrentParagraph current,
+      LiveOutput output,
+      long graceMillis,
+      LongSupplier nanoTicker) {
+    this.cluster = cluster;
+    this.current = current;
+    this.output = output;
+    this.graceMillis = graceMillis;
+    this.nanoTicker = nanoTicker;
+  }
+
+  /** The manager ends this wait: the process answers, or is given up. */
+  @Override
+  public boolean await(ProcessRef ref) throws IOException {
+    Optional<ProcessEntry> process = silent(ref);
+    if (process.isEmpty()) {
+      return false;
+    }
+    String machine = ProcessLife.machineOf(process.get());
+    String interpreter = process.get().getSettingName();
+    Paragraph run = current.running();
+    if (run == null) {
+      throw new IOException(
+          String.format(
+              "Interpreter %s on machine %s does not answer. Wait, or restart the interpreter",
+              interpreter, machine));
+    }
+    CurrentParagraph.Notice notice = current.notice();
+    notice.show(
+        String.format(
+            "Waiting for machine %s: interpreter %s does not answer there. Its variables are kept"
+                + " for %s. To go on without them, restart the interpreter.",
+            machine, interpreter, Words.time(Duration.ofMillis(graceMillis))));
+    Interpreter used = run.getInterpreter();
+    boolean unsent = current.waitsUnsent();
+    if (unsent) {
+      // Otherwise, a user who cancels the run would call the process.
+      run.setInterpreter(null);
+    }
+    try {
+      while (silent(ref).isPresent()) {
+        if (current.hasStopped()) {
+          throw new IOException("The run was cancelled while it waited for machine " + machine);
+        }
+        cluster.use().awaitSilent(ref);
+      }
+    } finally {
+      if (run.getInterpreter() == null) {
+        run.setInterpreter(used);
+      }
+      notice.remove();
+    }
+    if (!unsent) {
+      output.showAgain();
+    }
+    return true;
+  }
+
+  /**
+   * Opens a connection. A run also waits if only this server gets no answer, or the manager has not
+   * noticed the silence yet.
+   */
+  ProcessConnection connect(ProcessRef ref, ProcessCalls.Opener opener, BooleanSupplier wanted)
+      throws IOException {
+    long since = nanoTicker.getAsLong();
+    while (true) {
+      if (await(ref) && cluster.processes().entryOf(ref).isEmpty()) {
+        throw new IOException("the process has ended");
+      }
+      try {
+        return opener.open(() -> wanted.getAsBoolean() && silent(ref).isEmpty());
+      } catch (IOException e) {
+        boolean inTime =
+            TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - since) < graceMillis;
+        if (current.running() == null
+            || current.hasStopped()
+            || !wanted.getAsBoolean()
+            || !(silent(ref).isPresent() || (inTime && isSilence(e)))) {
+          throw e;
+        }
+        cluster.use().awaitSilent(ref);
+      }
+    }
+  }
+
+  private Optional<ProcessEntry> silent(ProcessRef ref) {
+    return cluster.processes().entryOf(ref).filter(ProcessEntry::isSilent);
+  }
+
+  private static boolean isSilence(IOException failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof SocketTimeoutException
+                    || cause instanceof NoRouteToHostException
+                    || String.valueOf(cause.getMessage()).contains("unreachable"));
+  }
+}
