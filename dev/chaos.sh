@@ -11,14 +11,14 @@ usage: dev/chaos.sh [OPTION]...
 
 Starts a cluster of real servers, each on a machine of dev/machine.sh, and causes faults. A seed
 determines their schedule. Faults are for example killed and suspended servers, cut connections,
-lost packets, full disks and damaged files; --plan prints them. At the same time clients change
-metadata, edit and run notes, and change permissions. A user without rights tries all operations on
-private notes. At the end, the tool lists the guarantees that were violated.
+unplugged machines, power loss, full or hanging disks and damaged files; --plan prints them. At the
+same time clients change metadata, edit and run notes, and change permissions. A user without rights
+tries all operations on private notes. At the end, the tool lists the guarantees that were violated.
 
 Exit status: 0 without violations, 1 with violations, 2 if the trial could not be completed.
 
 If namespaces are not available, the tool uses proxies on loopback addresses (127.77.*) between the
-servers.
+servers, and leaves out the faults of machines, fsync and Python.
 
   --seed N          seed of the schedule (default: 1)
   --seeds N,N,...   several seeds, one after the other, each with a new cluster
@@ -51,6 +51,9 @@ Needs a build (mvn -DskipTests package). Namespaces need root, or user namespace
 the Debian packages iproute2, util-linux and nftables (for random packet loss). All processes run in
 these namespaces and end with them. With proxies, the tool stops its servers itself, also after an
 interrupt.
+
+Faults of fsync need gcc and libc6-dev. KILL_PYTHON and EAT_MEMORY need python3 and a release with
+%python; EAT_MEMORY also needs cgroup v1 and 4 GB of free memory. Otherwise they are left out.
 USAGE
 }
 

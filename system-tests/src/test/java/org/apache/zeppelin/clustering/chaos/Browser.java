@@ -105,6 +105,10 @@ final class Browser implements AutoCloseable {
     }
   }
 
+  int server() {
+    return server;
+  }
+
   static String op(JsonObject message) {
     return message.get("op").getAsString();
   }
@@ -168,7 +172,8 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Returns the output that a user saw during the run. Messages append to the output or replace it.
+   * Returns the output that a user saw during the run, without notices. Messages append to the
+   * output or replace it.
    */
   String streamed(String paragraph) {
     Map<Integer, StringBuilder> shown = new TreeMap<>();
@@ -187,7 +192,7 @@ final class Browser implements AutoCloseable {
         text.append(data.get("data").getAsString());
       }
     }
-    return String.join("", shown.values());
+    return RunOutput.ofStream(shown.values());
   }
 
   @Override

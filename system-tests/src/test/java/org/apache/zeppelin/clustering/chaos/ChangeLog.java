@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -170,6 +171,7 @@ final class ChangeLog {
     long after = to + SHORTLY_NANOS / 2;
     return moved(note, 0, from, after)
         || disturbances.network(from - SHORTLY_NANOS, after)
+        || disturbances.hung(from - SHORTLY_NANOS, after)
         || gone.getOrDefault(group, List.of()).stream()
             .anyMatch(
                 t -> t[0] > from && t[0] < after && (waited || !deadBefore(group, t[1], from)))
@@ -258,6 +260,27 @@ final class ChangeLog {
         .sorted((a, b) -> Long.compare(a.version, b.version))
         .forEach(n -> all.computeIfAbsent(n.group, g -> new ArrayList<>()).add(n));
     return all;
+  }
+
+  /**
+   * Returns when a process died or the cluster gave it up, whichever was first. Empty if it still
+   * serves its group.
+   *
+   * @param first the first version of its entry that has a pid
+   */
+  Optional<Long> end(Named first) {
+    List<Long> ends = new ArrayList<>();
+    deaths.stream()
+        .filter(d -> d.group.equals(first.group) && d.pid == first.pid && d.seen > first.heard)
+        .forEach(d -> ends.add(d.seen));
+    gone.getOrDefault(first.group, List.of()).stream()
+        .filter(t -> t[1] == first.epoch)
+        .forEach(t -> ends.add(t[0]));
+    named.values().stream()
+        .filter(n -> n.group.equals(first.group) && n.version > first.version)
+        .filter(n -> n.epoch != first.epoch || n.state.equals("STOPPING"))
+        .forEach(n -> ends.add(n.heard));
+    return ends.stream().min(Long::compare);
   }
 
   /** Returns the epochs that belong to two processes. */

@@ -18,11 +18,21 @@ final class Disturbances {
           Fault.Kind.REJECT,
           Fault.Kind.SUSPEND,
           Fault.Kind.EMPTY_DISK,
+          Fault.Kind.UNPLUG,
+          Fault.Kind.POWER_OFF,
           Fault.Kind.PAIR,
           Fault.Kind.RESET,
           Fault.Kind.LOSS,
           Fault.Kind.DELAY,
           Fault.Kind.NARROW);
+
+  private static final Set<Fault.Kind> SLOW =
+      EnumSet.of(
+          Fault.Kind.LOSS,
+          Fault.Kind.DELAY,
+          Fault.Kind.NARROW,
+          Fault.Kind.SLOW_FSYNC,
+          Fault.Kind.EAT_MEMORY);
 
   /** One fault and its time. A restart of the affected servers may take longer. */
   static final class Span {
@@ -30,7 +40,19 @@ final class Disturbances {
     final long from;
     final long to;
 
+    /** The ids of the affected servers. */
+    final Set<String> servers;
+
+    /** The interpreter processes that were killed or paused, by their pids in the metadata. */
+    final Set<Long> pids;
+
     Span(Fault.Kind kind, long from, long to) {
+      this(kind, from, to, Set.of(), Set.of());
+    }
+
+    Span(Fault.Kind kind, long from, long to, Set<String> servers, Set<Long> pids) {
+      this.servers = Set.copyOf(servers);
+      this.pids = Set.copyOf(pids);
       this.kind = kind;
       this.from = from;
       this.to = to;
@@ -41,6 +63,10 @@ final class Disturbances {
 
   Disturbances(List<Span> spans) {
     this.spans = List.copyOf(spans);
+  }
+
+  List<Span> spans() {
+    return spans;
   }
 
   private boolean any(Predicate<Fault.Kind> kind, long from, long to) {
@@ -58,7 +84,18 @@ final class Disturbances {
    */
   boolean stalled(long from, long to) {
     return network(from, to)
+        || slowed(from, to)
         || any(kind -> kind.weight == Fault.Weight.HEAVY && kind != Fault.Kind.KILL, from, to);
+  }
+
+  /** Returns true if a link, disk or machine worked, but slowly, during this time. */
+  boolean slowed(long from, long to) {
+    return any(SLOW::contains, from, to);
+  }
+
+  /** Returns true if fsync hung on a machine during this time, so that commits could time out. */
+  boolean hung(long from, long to) {
+    return any(kind -> kind == Fault.Kind.HANG_FSYNC, from, to);
   }
 
   /** Returns true if connections were reset during this time. */

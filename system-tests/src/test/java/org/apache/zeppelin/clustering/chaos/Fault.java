@@ -48,7 +48,13 @@ final class Fault {
     LOSE_SEGMENT(Weight.HEAVY, 4, "kill -9, deletion of a segment of a note, restart"),
     MOVE_FOLDER(Weight.LIGHT, 4, "a folder is renamed, moved, trashed and restored during edits"),
     KILL_PROCESS(Weight.LIGHT, 5, "kill -9 of an interpreter process"),
-    PAUSE_PROCESS(Weight.LIGHT, 1, "SIGSTOP of an interpreter process, then SIGCONT");
+    PAUSE_PROCESS(Weight.LIGHT, 1, "SIGSTOP of an interpreter process, then SIGCONT"),
+    UNPLUG(Weight.HEAVY, 6, "a machine with its processes is off the network, also for clients"),
+    POWER_OFF(Weight.HEAVY, 3, "a machine loses power, and boots again"),
+    HANG_FSYNC(Weight.HEAVY, 4, "no fsync on a machine returns"),
+    SLOW_FSYNC(Weight.LIGHT, 3, "each fsync on a machine is delayed"),
+    KILL_PYTHON(Weight.LIGHT, 1, "kill -9 of Python, while the JVM of its interpreter lives"),
+    EAT_MEMORY(Weight.LIGHT, 1, "a Python paragraph allocates more memory than its machine has");
 
     private static final Set<Kind> OWN_STORAGE = EnumSet.of(FLIP_SEGMENTS, LOSE_SEGMENT);
 
@@ -69,6 +75,12 @@ final class Fault {
       return Arrays.stream(values())
           .filter(kind -> ownStorage || !OWN_STORAGE.contains(kind))
           .collect(Collectors.toList());
+    }
+
+    /** Returns true if the servers must run on machines of {@code dev/machine.sh}. */
+    boolean needsMachines() {
+      return EnumSet.of(UNPLUG, POWER_OFF, HANG_FSYNC, SLOW_FSYNC, KILL_PYTHON, EAT_MEMORY)
+          .contains(this);
     }
 
     /** Returns true if a server can lose acknowledged data that are on its disk. */
@@ -110,6 +122,9 @@ final class Fault {
     switch (kind) {
       case KILL_UNSEEN:
         return "[manager";
+      case UNPLUG:
+      case POWER_OFF:
+        return "[process";
       case RESET:
         return "[followers";
       default:

@@ -79,6 +79,11 @@ final class Findings {
 
   /** Returns the time since the start of this run. */
   long millis() {
-    return (System.nanoTime() - start) / 1_000_000;
+    return millis(System.nanoTime());
+  }
+
+  /** Converts a value of {@link System#nanoTime} to the time since the start of this run. */
+  long millis(long nanoTime) {
+    return (nanoTime - start) / 1_000_000;
   }
 }

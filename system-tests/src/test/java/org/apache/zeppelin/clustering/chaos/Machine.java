@@ -32,7 +32,7 @@ final class Machine {
     // Stop the server first, because it could launch more processes.
     stop(servers.pid(server));
     since = System.nanoTime();
-    for (long pid : servers.processes().launchedBy(servers.id(server))) {
+    for (long pid : servers.processes().launchedBy(servers.id(server)).keySet()) {
       stop(pid);
     }
   }

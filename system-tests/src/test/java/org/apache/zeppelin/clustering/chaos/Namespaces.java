@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +14,8 @@ import org.apache.zeppelin.clustering.real.RealCluster;
 
 /**
  * Gives each server a machine of {@code dev/machine.sh}, and disturbs the links between them. This
- * tool reaches every server during all faults. The kernel removes the machines when the tool ends.
+ * tool reaches every server during these faults. The kernel removes the machines when the tool
+ * ends.
  */
 final class Namespaces implements Network {
 
@@ -30,6 +33,12 @@ final class Namespaces implements Network {
   private final boolean filters;
   private final boolean delays;
   private final Drops drops = new Drops();
+
+  /** The machines that are off, with the last pid that each has assigned. */
+  private final Map<Integer, String> off = new HashMap<>();
+
+  /** The machines that have a queueing discipline. */
+  private final Set<Integer> queued = new HashSet<>();
 
   private Namespaces(int servers, Path dir, boolean filters, boolean delays) {
     this.dir = dir;
@@ -53,8 +62,24 @@ final class Namespaces implements Network {
   public void started() throws IOException, InterruptedException {
     for (int n = 1; n <= servers; n++) {
       String first = "$(($(cat pid_max) / " + (servers + 1) + " * " + n + "))";
-      Shell.run(in(n, "sh", "-c", "cd /proc/sys/kernel && echo " + first + " >ns_last_pid"));
+      setLastPid(n, first);
     }
+  }
+
+  private void setLastPid(int server, String pid) throws IOException, InterruptedException {
+    Shell.run(in(server, "sh", "-c", "cd /proc/sys/kernel && echo " + pid + " >ns_last_pid"));
+  }
+
+  @Override
+  public synchronized void losesPower(int server) throws IOException, InterruptedException {
+    off.put(server, Shell.run(in(server, "sh", "-c", "echo $$")).strip());
+    queued.remove(server);
+  }
+
+  @Override
+  public synchronized void booted(int server) throws IOException, InterruptedException {
+    setLastPid(server, off.remove(server));
+    apply();
   }
 
   @Override
@@ -120,6 +145,9 @@ final class Namespaces implements Network {
   @Override
   public synchronized void apply() throws IOException, InterruptedException {
     for (int n = 1; n <= servers; n++) {
+      if (off.containsKey(n)) {
+        continue;
+      }
       if (filters) {
         Shell.run(Map.of(), rules(n), in(n, "nft", "-f", "-"));
       } else {
@@ -168,15 +196,21 @@ final class Namespaces implements Network {
   }
 
   @Override
-  public void prompt(int server) throws IOException, InterruptedException {
-    Shell.run(in(server, "tc", "qdisc", "del", "dev", "eth0", "root"));
+  public synchronized void prompt(int server) throws IOException, InterruptedException {
+    if (queued.remove(server)) {
+      Shell.run(in(server, "tc", "qdisc", "del", "dev", "eth0", "root"));
+    }
   }
 
   /** Sets the queueing discipline for the packets of the server; see tc(8). */
-  private void queue(int server, String... discipline) throws IOException, InterruptedException {
+  private synchronized void queue(int server, String... discipline)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("tc", "qdisc", "add", "dev", "eth0", "root"));
     command.addAll(List.of(discipline));
-    Shell.run(in(server, command.toArray(new String[0])));
+    if (!off.containsKey(server)) {
+      Shell.run(in(server, command.toArray(new String[0])));
+      queued.add(server);
+    }
   }
 
   /** The kernel removes the namespaces when the tool ends. */

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.chaos;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Makes the faults of a schedule and ends them. A heavy fault is left out, with a message, if
@@ -26,6 +28,8 @@ final class Nemesis {
 
   private final TestServers servers;
   private final Links links;
+  private final MachineFaults machineFaults;
+  private final PythonFaults python;
   private final Storage storage;
   private final Folders folders;
   private final Findings findings;
@@ -39,9 +43,12 @@ final class Nemesis {
       Targets targets,
       Storage storage,
       Folders folders,
+      PythonFaults python,
       Findings findings) {
     this.servers = servers;
     this.links = new Links(servers, network);
+    this.machineFaults = new MachineFaults(servers, network);
+    this.python = python;
     this.targets = targets;
     this.storage = storage;
     this.folders = folders;
@@ -90,13 +97,17 @@ final class Nemesis {
       findings.count("faults");
       findings.say(String.format("%s %s for %.1f s", fault.kind, hit, fault.forMillis / 1_000.0));
       long begin = System.nanoTime();
+      Set<Long> signalled = new HashSet<>();
       try {
-        act(fault, hit);
+        act(fault, hit, signalled);
       } catch (IOException e) {
-        back(hit);
+        if (fault.heavy()) {
+          back(hit);
+        }
         throw e;
       } finally {
-        spans.add(new Disturbances.Span(fault.kind, begin, System.nanoTime()));
+        Set<String> ids = hit.stream().map(servers::id).collect(Collectors.toSet());
+        spans.add(new Disturbances.Span(fault.kind, begin, System.nanoTime(), ids, signalled));
       }
     } catch (IOException e) {
       findings.count("faults that failed");
@@ -107,8 +118,23 @@ final class Nemesis {
   }
 
   /** Returns why this machine cannot make the fault; empty if it can. */
-  private String obstacle(Fault fault) {
-    return fault.kind == Fault.Kind.FULL_DISK ? storage.obstacle() : links.obstacle(fault);
+  private String obstacle(Fault fault) throws IOException {
+    String ofNetwork = links.obstacle(fault);
+    if (!ofNetwork.isEmpty()) {
+      return ofNetwork;
+    }
+    switch (fault.kind) {
+      case FULL_DISK:
+        return storage.obstacle();
+      case HANG_FSYNC:
+      case SLOW_FSYNC:
+        return machineFaults.fsyncObstacle();
+      case KILL_PYTHON:
+      case EAT_MEMORY:
+        return python.obstacle(fault.kind);
+      default:
+        return "";
+    }
   }
 
   private String claim(Fault fault, Set<Integer> hit) {
@@ -133,7 +159,9 @@ final class Nemesis {
     }
   }
 
-  private void act(Fault fault, Set<Integer> hit) throws IOException, InterruptedException {
+  /** Adds the pids of the interpreter processes that it kills or pauses to {@code signalled}. */
+  private void act(Fault fault, Set<Integer> hit, Set<Long> signalled)
+      throws IOException, InterruptedException {
     int first = hit.iterator().next();
     switch (fault.kind) {
       case KILL:
@@ -170,6 +198,7 @@ final class Nemesis {
         List<String> managed = targets.managed(first);
         servers.signal(first, "STOP");
         for (String pid : managed) {
+          signalled.add(Long.valueOf(pid));
           servers.processes().signal(pid, "KILL");
         }
         last(fault);
@@ -197,7 +226,34 @@ final class Nemesis {
         break;
       case KILL_PROCESS:
       case PAUSE_PROCESS:
-        process(fault);
+        process(fault, signalled);
+        break;
+      case UNPLUG:
+        machineFaults.unplug(first);
+        last(fault);
+        machineFaults.plug(first);
+        back(hit);
+        break;
+      case POWER_OFF:
+        machineFaults.powerOff(first);
+        last(fault);
+        mending.submit(() -> restart("boot", first));
+        machineFaults.awaitBoot(first);
+        break;
+      case HANG_FSYNC:
+      case SLOW_FSYNC:
+        machineFaults.delayFsync(fault, first);
+        last(fault);
+        machineFaults.releaseFsync(fault);
+        if (fault.heavy()) {
+          back(hit);
+        }
+        break;
+      case KILL_PYTHON:
+        python.kill();
+        break;
+      case EAT_MEMORY:
+        python.eatMemory();
         break;
       case DELAY:
       case NARROW:
@@ -264,13 +320,14 @@ final class Nemesis {
     TimeUnit.MILLISECONDS.sleep(fault.forMillis);
   }
 
-  private void process(Fault fault) throws IOException, InterruptedException {
+  private void process(Fault fault, Set<Long> signalled) throws IOException, InterruptedException {
     List<Long> pids = new ArrayList<>(servers.processes().interpreters().keySet());
     if (pids.isEmpty()) {
       findings.say("there is no interpreter process to kill or pause");
       return;
     }
     String pid = String.valueOf(pids.get((int) (fault.choice % pids.size())));
+    signalled.add(Long.valueOf(pid));
     if (fault.kind == Fault.Kind.KILL_PROCESS) {
       servers.processes().signal(pid, "KILL");
       return;
@@ -281,8 +338,12 @@ final class Nemesis {
   }
 
   private void restart(int server) {
+    restart("start", server);
+  }
+
+  private void restart(String command, int server) {
     try {
-      servers.start(server);
+      servers.command(command, server);
       findings.say("server " + server + " answers again");
     } catch (IOException e) {
       findings.violation(

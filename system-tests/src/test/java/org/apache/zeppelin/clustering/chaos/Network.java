@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The links between the servers, and the faults of these links. The tool itself reaches every
- * server during all faults. Faults of single links take effect with {@link #apply} and last until
+ * server during these faults. Faults of single links take effect with {@link #apply} and last until
  * their cause is healed. Thread-safe.
  */
 interface Network extends AutoCloseable {
@@ -28,6 +28,12 @@ interface Network extends AutoCloseable {
 
   /** Called once, after the first start of the servers and before any client works. */
   default void started() throws IOException, InterruptedException {}
+
+  /** Called before a machine loses power. Its links get no faults until {@link #booted}. */
+  default void losesPower(int server) throws IOException, InterruptedException {}
+
+  /** Called when the machine is on again, before its server launches a process. */
+  default void booted(int server) throws IOException, InterruptedException {}
 
   /** Returns how faults differ from those of a real network; empty if they do not. */
   String remark();

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the interpreter processes of a cluster on this machine in /proc. */
@@ -102,14 +101,14 @@ final class Processes {
   }
 
   /**
-   * Returns the host's pids of running processes that the server launched, also before its last
-   * restart.
+   * Returns the groups of running processes that the server launched, also before its last restart,
+   * by the host's pid.
    */
-  List<Long> launchedBy(String serverId) throws IOException {
+  Map<Long, String> launchedBy(String serverId) throws IOException {
     String variable = "ZEPPELIN_CLUSTER_LAUNCHED_BY=" + serverId;
-    return onHost().keySet().stream()
-        .filter(pid -> strings(PROC.resolve(pid + "").resolve("environ")).contains(variable))
-        .collect(Collectors.toList());
+    Map<Long, String> found = onHost();
+    found.keySet().removeIf(pid -> !strings(PROC.resolve(pid + "/environ")).contains(variable));
+    return found;
   }
 
   private static List<String> strings(Path file) {

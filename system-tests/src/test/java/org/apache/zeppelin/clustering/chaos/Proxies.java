@@ -164,7 +164,7 @@ final class Proxies implements Network {
 
   @Override
   public String obstacle(Fault.Kind kind) {
-    return "";
+    return kind.needsMachines() ? "with proxies, the servers have no machines of their own" : "";
   }
 
   @Override

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.chaos;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
@@ -20,8 +19,11 @@ final class RunClients {
   /** The session timeout of 5 s, and time for the other servers to react. */
   private static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-  /** Longer than any fault of the network, because delayed output is not lost. */
+  /** Longer than any fault of the network that ends no session. Delayed output is not lost. */
   private static final int STREAM_SECONDS = 20;
+
+  /** Longer than a hanging fsync, because the owner saves a result before it sends it. */
+  private static final int RESULT_SECONDS = 40;
 
   private static final int RUN_SECONDS = 40;
   private static final int PARAGRAPHS_PER_NOTE = 25;
@@ -29,7 +31,7 @@ final class RunClients {
   private static final long PAUSE_MILLIS = 200;
   private static final long TICK_NANOS = 500_000_000;
   private static final int MOST_CHARS = 300;
-  private static final String GROUP = "sample-shared_process";
+  static final String GROUP = "sample-shared_process";
 
   private final TestServers servers;
   private final Api api;
@@ -165,10 +167,10 @@ final class RunClients {
       run.ended = System.nanoTime();
       findings.count("runs that ended as " + run.status);
       if (run.status.equals("FINISHED")) {
-        result(run, expected, whole(run, expected, output(paragraph)));
+        result(run, expected, whole(run, expected, RunOutput.ofResult(paragraph)));
         streamed(run, browser, expected);
       } else if (run.over()) {
-        run.error = String.join(" ", output(paragraph));
+        run.error = String.join(" ", RunOutput.ofResult(paragraph));
         findings.say("run " + run.name + " ended as " + run.status + ": " + brief(run.error));
       }
     }
@@ -183,11 +185,11 @@ final class RunClients {
         return lines;
       }
       JsonObject again = paragraph(run, 1 + random.nextInt(servers.count()));
-      if (again == null || output(again).equals(lines)) {
+      if (again == null || RunOutput.ofResult(again).equals(lines)) {
         return lines;
       }
       findings.count("answers with a new status and an old result");
-      return output(again);
+      return RunOutput.ofResult(again);
     }
 
     private void result(Run run, List<String> expected, List<String> lines) {
@@ -219,7 +221,8 @@ final class RunClients {
       run.streamed = browser.streamed(run.paragraph);
       boolean shown =
           browser.await(
-              STREAM_SECONDS, m -> ended(m, run.paragraph) && output(shown(m)).equals(expected));
+              RESULT_SECONDS,
+              m -> ended(m, run.paragraph) && RunOutput.ofResult(shown(m)).equals(expected));
       if (!shown && !browser.broken() && browser.heard("NOTE").isEmpty()) {
         for (int server : servers.all()) {
           // The signal writes a thread dump to the server's console.log.
@@ -282,16 +285,6 @@ final class RunClients {
   private JsonObject paragraph(Run run, int server) throws InterruptedException {
     Api.Answer answer = api.get(server, "/notebook/" + run.note + "/paragraph/" + run.paragraph);
     return answer.ok() && answer.body() != null ? answer.body().getAsJsonObject() : null;
-  }
-
-  private static List<String> output(JsonObject paragraph) {
-    StringBuilder text = new StringBuilder();
-    if (paragraph.has("results") && paragraph.getAsJsonObject("results").has("msg")) {
-      for (JsonElement each : paragraph.getAsJsonObject("results").getAsJsonArray("msg")) {
-        text.append(each.getAsJsonObject().get("data").getAsString());
-      }
-    }
-    return new ArrayList<>(List.of(text.toString().split("\n")));
   }
 
   /** Checks all runs. To be called after the faults, when all servers are online. */

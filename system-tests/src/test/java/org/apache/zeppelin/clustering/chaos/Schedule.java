@@ -23,6 +23,12 @@ final class Schedule {
    */
   private static final long[][] LENGTHS = {{300, 2_000}, {2_000, 4_500}, {5_500, 12_000}};
 
+  /** Longer than the timeouts of sessions and calls, and far shorter than the grace time. */
+  private static final long[] UNPLUGGED = {15_000, 25_000};
+
+  /** Longer than {@link Outages#LIMIT_NANOS}, with time for the probes. */
+  private static final long[] HANGING = {19_000, 25_000};
+
   private static final long[] PAUSES = {500, 9_000};
   private static final long[] LIGHT_PAUSES = {1_000, 12_000};
   private static final long MOMENT_MILLIS = 300;
@@ -84,9 +90,20 @@ final class Schedule {
         kind = drawn < 0 ? each : null;
       }
     }
-    long length = between(random, LENGTHS[random.nextInt(LENGTHS.length)]);
+    long length = between(random, lengths(random, kind));
     length = Math.max(shortest(kind), Math.min(length, longest(kind)));
     return new Fault(at, length, kind, hit(random, kind, servers), random.nextInt(CHOICES));
+  }
+
+  private static long[] lengths(Random random, Fault.Kind kind) {
+    switch (kind) {
+      case UNPLUG:
+        return UNPLUGGED;
+      case HANG_FSYNC:
+        return HANGING;
+      default:
+        return LENGTHS[random.nextInt(LENGTHS.length)];
+    }
   }
 
   private static long shortest(Fault.Kind kind) {
@@ -96,6 +113,7 @@ final class Schedule {
   private static long longest(Fault.Kind kind) {
     switch (kind) {
       case KILL_PROCESS:
+      case KILL_PYTHON:
         return MOMENT_MILLIS;
       case RESET:
         return RESET_MILLIS;
@@ -123,6 +141,11 @@ final class Schedule {
       case KILL_UNSEEN:
       case RESET:
         return List.of(0);
+      case UNPLUG:
+      case POWER_OFF:
+      case HANG_FSYNC:
+      case SLOW_FSYNC:
+        return random.nextBoolean() ? List.of(0) : all.subList(0, 1);
       case PAIR:
         return sorted(all.subList(0, 2));
       case KILL:

@@ -73,6 +73,13 @@ public class ScheduleTest {
   }
 
   @Test
+  public void fsyncHangsLongEnoughForTheCheckOfHealth() {
+    List<Fault> faults = Schedule.of(1, 3, 10 * MILLIS, List.of(Fault.Kind.HANG_FSYNC));
+    assertEquals(4, faults.stream().map(f -> f.servers).distinct().count());
+    assertTrue(faults.stream().allMatch(f -> f.forMillis * 1_000_000 > Outages.LIMIT_NANOS));
+  }
+
+  @Test
   public void allKindsOccur() {
     Set<Fault.Kind> seen = EnumSet.noneOf(Fault.Kind.class);
     for (long seed = 0; seed < 20; seed++) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.chaos;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -24,7 +25,7 @@ final class Targets {
   }
 
   /** Returns the affected servers; empty if no server has the role that the fault needs. */
-  Set<Integer> hit(Fault fault) throws InterruptedException {
+  Set<Integer> hit(Fault fault) throws IOException, InterruptedException {
     if (fault.kind == Fault.Kind.KILL_UNSEEN) {
       List<Integer> all = managers();
       return all.isEmpty() ? Set.of() : Set.of(all.get((int) (fault.choice % all.size())));
@@ -44,6 +45,15 @@ final class Targets {
       present.removeAll(servers.away());
       // The remainder of the choice determines the folder.
       return Set.of(present.get((int) (fault.choice / servers.count() % present.size())));
+    }
+    boolean machine = fault.kind == Fault.Kind.UNPLUG || fault.kind == Fault.Kind.POWER_OFF;
+    if (machine && fault.servers.equals(List.of(0))) {
+      // The machine with the process of the clients' runs. Without one, that of the leader.
+      for (int n : servers.all()) {
+        if (servers.processes().launchedBy(servers.id(n)).containsValue(RunClients.GROUP)) {
+          return Set.of(n);
+        }
+      }
     }
     return fault.servers.equals(List.of(0))
         ? leader.number().map(Set::of).orElse(Set.of())

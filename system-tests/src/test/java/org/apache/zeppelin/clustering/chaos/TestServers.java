@@ -249,7 +249,20 @@ final class TestServers {
    * its log.
    */
   void start(int server) throws IOException, InterruptedException {
-    Shell.run(environment(), "", script, "start", String.valueOf(server), "--dir", dir.toString());
+    command("start", server);
+  }
+
+  /** Runs a command of {@code dev/cluster.sh} for one server or its machine. */
+  void command(String name, int server, String... values) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(script, name, String.valueOf(server)));
+    command.addAll(List.of(values));
+    command.addAll(List.of("--dir", dir.toString()));
+    Shell.run(environment(), "", command.toArray(new String[0]));
+  }
+
+  /** Returns the folder in which {@code dev/machine.sh} has the state of the server's machine. */
+  Path machine(int server) {
+    return dir.resolve("machines/" + server);
   }
 
   /** Returns the pid of the server; 0 if it does not run. */

@@ -72,6 +72,9 @@ final class Trial {
     noteRuns.make();
     Work work = new Work(findings, options.pauseFactor);
     Work steady = new Work(findings, 1);
+    PythonFaults python = new PythonFaults(servers, ann, findings);
+    HealthClients healthClients = new HealthClients(ann, findings);
+    healthClients.start(steady);
     metadata.start(work, options.seed);
     edits.start(work, options.seed);
     edits.startWriters(steady, options.writers, options.seed);
@@ -104,6 +107,7 @@ final class Trial {
             new Targets(servers, ann, leader),
             new Storage(servers, disks, health, leader, findings),
             folders,
+            python,
             findings);
     nemesis.play(schedule);
     findings.say("the faults have ended");
@@ -113,6 +117,7 @@ final class Trial {
     } else {
       findings.say("all servers are online again");
     }
+    python.check();
     // The last runs of whole notes end while the other clients still work.
     early.stop(LONGEST_ROUND_SECONDS);
     Thread.sleep(AFTERWARDS_MILLIS);
@@ -124,6 +129,9 @@ final class Trial {
     ChangeLog changes = new ChangeLog(processes.deaths(), nemesis.disturbances());
     look(health, ann, processes, metadata, edits, runs, cron, changes);
     noteRuns.check(changes);
+    GraceTime.violations(changes, runs.runs(), nemesis.disturbances())
+        .forEach(what -> findings.violation(GraceTime.KEPT, what));
+    healthClients.check(nemesis.disturbances());
     processes.explainPairs(changes);
     readers.check(ann);
     tree.check(nemesis.disturbances());

@@ -3,10 +3,10 @@
 /**
  * Faults while clients work. {@code Schedule} computes the faults, {@code Nemesis} makes them, and
  * {@code Trial} starts the clients and their checks. Each server has its own machine, which ends
- * with the tool. The clients reach every server, whatever the faults are. An agent in each server
- * ({@code chaos.agent}, which never ships) gives access to its metadata, and records what the log
- * says about processes, owners and firings. The clients' keys are {@code lock/chaos-...}, which the
- * module does not use.
+ * with the tool. The clients reach every server, unless its machine is unplugged or off. An agent
+ * in each server ({@code chaos.agent}, which never ships) gives access to its metadata, and records
+ * what the log says about processes, owners and firings. The clients' keys are {@code
+ * lock/chaos-...}, which the module does not use.
  *
  * <h2>Disks</h2>
  *
@@ -43,6 +43,7 @@
  *       detect the loss by its session.
  *   <li>FULL_DISK locks folders, because nothing can be mounted. Root gives up one capability for
  *       this.
+ *   <li>The faults of machines, of fsync and of Python are left out.
  *   <li>Nothing ends on its own. The script ends what it has started, also when it is interrupted,
  *       but not when it is killed.
  * </ul>

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.chaos;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Two users at each server who edit a note, and an administrator who reads the health there. Nobody
+ * else uses the note, so this server owns it. {@link Outages} compares what they have seen.
+ */
+final class HealthClients {
+
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** One user retries soon, so that a lost request is no outage. */
+  private static final int RETRY_SECONDS = 2;
+
+  /** The other one waits, so that a busy machine is none. */
+  private static final int CALL_SECONDS = 10;
+
+  private final Api api;
+  private final Findings findings;
+  private final Map<Integer, List<Outages.Sample>> samples = new TreeMap<>();
+
+  HealthClients(Api api, Findings findings) {
+    this.api = api;
+    this.findings = findings;
+  }
+
+  /** All servers must be online, and the pauses of {@code work} must have no factor. */
+  void start(Work work) throws IOException, InterruptedException {
+    for (int server : api.servers().all()) {
+      String path = createParagraph(server);
+      AtomicLong edits = new AtomicLong();
+      List<Outages.Sample> seen = new CopyOnWriteArrayList<>();
+      samples.put(server, seen);
+      for (int seconds : List.of(RETRY_SECONDS, CALL_SECONDS)) {
+        work.repeat(
+            "health-edits-" + server,
+            2 * PAUSE_MILLIS,
+            () -> {
+              Map<String, String> edit = Map.of("text", "edit " + System.nanoTime());
+              if (api.call(server, "PUT", path, edit, seconds).ok()) {
+                edits.incrementAndGet();
+              }
+            });
+      }
+      work.repeat(
+          "health-" + server,
+          PAUSE_MILLIS,
+          () -> {
+            String level = level(server);
+            seen.add(new Outages.Sample(System.nanoTime(), level, edits.get()));
+          });
+    }
+  }
+
+  private String createParagraph(int server) throws IOException, InterruptedException {
+    String note = api.note(server, "health-" + server);
+    String path = "/notebook/" + note + "/paragraph";
+    Api.Answer added = api.call(server, "POST", path, Map.of("text", "edit"), 2 * CALL_SECONDS);
+    if (!added.ok()) {
+      throw new IOException("cannot create a note on server " + server + ": " + added);
+    }
+    return path + "/" + added.body().getAsString();
+  }
+
+  /** Returns the level of the most urgent statement; empty without an answer. */
+  private String level(int server) throws InterruptedException {
+    Api.Answer answer = api.call(server, "GET", "/cluster/status", null, CALL_SECONDS);
+    if (!answer.ok()) {
+      findings.count("health, no answer");
+      return "";
+    }
+    JsonArray health = answer.body().getAsJsonObject().getAsJsonArray("health");
+    JsonObject first = health.get(0).getAsJsonObject();
+    String level = first.get("level").getAsString();
+    String title = first.get("title").getAsString().replaceAll("[0-9]+([.:][0-9]+)*", "N");
+    findings.count("health, " + level + ": " + title);
+    return level;
+  }
+
+  void check(Disturbances faults) {
+    samples.forEach(
+        (server, seen) ->
+            Outages.unreported(seen, faults).forEach((from, nanos) -> judge(server, from, nanos)));
+  }
+
+  private void judge(int server, long from, long nanos) {
+    findings.most(
+        "longest time without an edit or a warning, ms", TimeUnit.NANOSECONDS.toMillis(nanos));
+    if (nanos >= Outages.LIMIT_NANOS) {
+      findings.violation(
+          Outages.REPORTED,
+          String.format(
+              "from %.1f s on, server %d acknowledged no edit for %.1f s, and gave no warning",
+              findings.millis(from) / 1e3, server, nanos / 1e9));
+    }
+  }
+}
