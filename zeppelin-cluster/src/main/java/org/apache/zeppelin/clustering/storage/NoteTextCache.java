@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import java.lang.ref.SoftReference;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Keeps the texts that were used last in memory, because a save stores only the differences. A text
- * can be outdated. Any thread may call.
+ * can be outdated. The garbage collector drops texts when the heap is short, so that they take no
+ * memory from Zeppelin. Any thread may call.
  */
 final class NoteTextCache {
 
@@ -16,8 +18,20 @@ final class NoteTextCache {
   private static final float LOAD = 0.75f;
 
   private final long maxBytes;
-  private final Map<String, CommittedNote> texts = new LinkedHashMap<>(INITIAL, LOAD, true);
+  private final Map<String, Kept> texts = new LinkedHashMap<>(INITIAL, LOAD, true);
   private long bytes;
+
+  private static final class Kept {
+    private final SoftReference<CommittedNote> text;
+    private final long version;
+    private final long length;
+
+    private Kept(CommittedNote text) {
+      this.text = new SoftReference<>(text);
+      this.version = text.version();
+      this.length = length(text);
+    }
+  }
 
   /**
    * @param maxBytes total length of the texts
@@ -27,29 +41,29 @@ final class NoteTextCache {
   }
 
   synchronized Optional<CommittedNote> get(String noteId) {
-    return Optional.ofNullable(texts.get(noteId));
+    return Optional.ofNullable(texts.get(noteId)).map(kept -> kept.text.get());
   }
 
   /** Keeps the text, unless there is a newer one. */
   synchronized void put(String noteId, CommittedNote text) {
-    CommittedNote former = texts.get(noteId);
-    if (former != null && former.version() > text.version()) {
+    Kept former = texts.get(noteId);
+    if (former != null && former.version > text.version()) {
       return;
     }
     remove(noteId);
-    texts.put(noteId, text);
+    texts.put(noteId, new Kept(text));
     bytes += length(text);
-    Iterator<CommittedNote> oldest = texts.values().iterator();
+    Iterator<Kept> oldest = texts.values().iterator();
     while (bytes > maxBytes) {
-      bytes -= length(oldest.next());
+      bytes -= oldest.next().length;
       oldest.remove();
     }
   }
 
   synchronized void remove(String noteId) {
-    CommittedNote removed = texts.remove(noteId);
+    Kept removed = texts.remove(noteId);
     if (removed != null) {
-      bytes -= length(removed);
+      bytes -= removed.length;
     }
   }
 

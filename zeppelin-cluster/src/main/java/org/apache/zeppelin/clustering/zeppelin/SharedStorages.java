@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.GitRevision;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteEviction;
 import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -150,7 +151,7 @@ final class SharedStorages implements ClusterStorages {
     if (note.isRemoved()) {
       throw ZeppelinTree.removed(note);
     }
-    return note.toJson().getBytes(configuration.getString(ConfVars.ZEPPELIN_ENCODING));
+    return NoteBytes.of(note, Charset.forName(configuration.getString(ConfVars.ZEPPELIN_ENCODING)));
   }
 
   @Override

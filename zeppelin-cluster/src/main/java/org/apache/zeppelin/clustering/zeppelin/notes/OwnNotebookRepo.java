@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
@@ -248,7 +249,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     if (note.isRemoved()) {
       throw new IOException("the note was removed, or loaded again from the storage");
     }
-    return note.toJson().getBytes(StandardCharsets.UTF_8);
+    return NoteBytes.of(note, StandardCharsets.UTF_8);
   }
 
   @Override
