@@ -60,7 +60,8 @@ final class BrowserOutbox {
     this.present = present;
     this.executor = executor;
     this.callMillis = settings.callMillis;
-    this.queue = new TextQueue(settings.maxWaiting, MAX_BATCH_CHARS, MAX_LARGE);
+    this.queue =
+        new TextQueue(settings.maxWaiting, MAX_BATCH_CHARS, MAX_LARGE, new OutputBacklog());
     this.errors = errors;
   }
 

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 
@@ -21,6 +22,7 @@ final class TextQueue {
   private final int maxLarge;
   private final List<BrowserText> waiting = new LinkedList<>();
   private final Set<Long> busy = new HashSet<>();
+  private final OutputBacklog output;
   private boolean gap;
   private boolean smallSent;
   private int largeWaiting;
@@ -31,8 +33,10 @@ final class TextQueue {
    * @param maxBatchChars most characters of small messages in one batch; a longer message is large,
    *     and is sent in a batch of its own
    * @param maxLarge how many large messages can be sent at the same time
+   * @param output limits the size of the waiting output of paragraphs
    */
-  TextQueue(int maxWaiting, int maxBatchChars, int maxLarge) {
+  TextQueue(int maxWaiting, int maxBatchChars, int maxLarge, OutputBacklog output) {
+    this.output = output;
     this.maxWaiting = maxWaiting;
     this.maxBatchChars = maxBatchChars;
     this.maxLarge = maxLarge;
@@ -44,12 +48,16 @@ final class TextQueue {
    */
   void add(BrowserText text) {
     if (waiting.size() >= maxWaiting) {
+      waiting.forEach(dropped -> output.left(dropped.getText()));
       waiting.clear();
       largeWaiting = 0;
       gap = true;
     }
-    waiting.add(text);
-    largeWaiting += isLarge(text) ? 1 : 0;
+    Optional<String> admitted = output.admit(text.getText());
+    if (admitted.isPresent()) {
+      waiting.add(text.setText(admitted.get()));
+      largeWaiting += isLarge(text) ? 1 : 0;
+    }
   }
 
   private boolean isLarge(BrowserText text) {
@@ -94,6 +102,7 @@ final class TextQueue {
         break;
       }
       texts.remove();
+      output.left(text.getText());
       batch.add(text);
       if (large) {
         largeWaiting--;

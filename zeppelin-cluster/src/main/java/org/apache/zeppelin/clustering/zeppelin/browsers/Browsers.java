@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
+import org.apache.zeppelin.clustering.notes.forwarding.OutputBacklog;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -49,7 +50,7 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
-  private final HeldMessages held = new HeldMessages();
+  private final HeldMessages held = new HeldMessages(new OutputBacklog());
 
   /** Closed connections. Their last message may still be in progress. */
   private final Set<NotebookSocket> ended =

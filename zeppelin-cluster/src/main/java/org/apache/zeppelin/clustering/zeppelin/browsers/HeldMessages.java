@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.forwarding.OutputBacklog;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -23,6 +24,13 @@ final class HeldMessages {
   private final Map<NotebookSocket, Line> lines = new HashMap<>();
 
   private final ThreadFlag releasing = new ThreadFlag();
+
+  /** Guarded by this. A save can hang while a paragraph prints. */
+  private final OutputBacklog output;
+
+  HeldMessages(OutputBacklog output) {
+    this.output = output;
+  }
 
   private static final class Line {
     private final Deque<Group> groups = new ArrayDeque<>();
@@ -59,7 +67,8 @@ final class HeldMessages {
     if (line.groups.isEmpty()) {
       line.groups.add(new Group(CompletableFuture.completedFuture(true)));
     }
-    return line.groups.getLast().texts.add(text);
+    output.admit(text).ifPresent(line.groups.getLast().texts::add);
+    return true;
   }
 
   /** Sends without a lock of this object, because Zeppelin 0.10 locks the connection first. */
@@ -86,7 +95,11 @@ final class HeldMessages {
       lines.remove(socket);
     }
     line.sending = first != null && first.until.isDone();
-    return line.sending ? line.groups.remove() : null;
+    if (!line.sending) {
+      return null;
+    }
+    first.texts.forEach(output::left);
+    return line.groups.remove();
   }
 
   /** The paragraphs of a lost note are dropped. The page gets that note from its next owner. */

@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 
 /**
  * The messages that a paragraph has printed, and the part of them that pages have received.
@@ -21,10 +22,10 @@ final class ParagraphOutput {
 
   private static final String TEXT = "TEXT";
 
-  /** A message keeps at least so much appended text for later pages, and at most twice as much. */
-  private static final int KEPT_CHARS = 1 << 20;
+  /** All messages together keep so much appended text for later pages, and up to twice as much. */
+  private static final int KEPT_CHARS = ResentOutput.KEPT;
 
-  private static final String GAP = "\n[Earlier output is left out while the paragraph runs]\n";
+  private static final String GAP = ResentOutput.GAP;
 
   /** Receives the output of the paragraph. A type is a name such as TEXT or HTML. */
   interface Pages {
@@ -56,10 +57,19 @@ final class ParagraphOutput {
       this.startSent = startSent;
     }
 
-    private void dropOldText() {
-      int dropped = appended.length() - KEPT_CHARS;
-      appended.replace(0, dropped, GAP).trimToSize();
-      appendedSent = appendedSent < dropped ? 0 : appendedSent - dropped + GAP.length();
+    private void keepLast(int chars) {
+      int dropped = appended.length() - chars;
+      if (dropped > GAP.length()) {
+        appended.replace(0, dropped, GAP).trimToSize();
+        appendedSent = appendedSent < dropped ? 0 : appendedSent - dropped + GAP.length();
+      }
+    }
+
+    /** Only plain text can be cut. */
+    private String startForLaterPages() {
+      return type.equals(TEXT) && start.length() > 2 * KEPT_CHARS
+          ? GAP + start.substring(start.length() - KEPT_CHARS)
+          : start;
     }
   }
 
@@ -68,6 +78,9 @@ final class ParagraphOutput {
   private final NavigableSet<Integer> unsent = new TreeSet<>();
   private boolean running;
   private boolean held;
+
+  /** Characters that can be appended before old text is dropped. */
+  private long room = 2L * KEPT_CHARS;
 
   /** The routes on which events of the run have arrived. */
   private final Set<String> routes = new HashSet<>();
@@ -111,10 +124,20 @@ final class ParagraphOutput {
     Message message = messages.computeIfAbsent(index, any -> new Message(TEXT, "", true));
     message.appended.append(text);
     unsent.add(index);
-    if (message.appended.length() > 2 * KEPT_CHARS) {
+    room -= text.length();
+    if (room < 0) {
       send();
-      message.dropOldText();
+      dropOldText();
     }
+  }
+
+  private void dropOldText() {
+    int left = KEPT_CHARS;
+    for (Message message : messages.descendingMap().values()) {
+      message.keepLast(left);
+      left = Math.max(0, left - message.appended.length());
+    }
+    room = (long) KEPT_CHARS + left;
   }
 
   synchronized void update(int index, String type, String text) {
@@ -186,7 +209,7 @@ final class ParagraphOutput {
         return;
       }
       String appended = message.appended.substring(0, message.appendedSent);
-      page.update(each.getKey(), message.type, message.start.concat(appended));
+      page.update(each.getKey(), message.type, message.startForLaterPages().concat(appended));
     }
   }
 

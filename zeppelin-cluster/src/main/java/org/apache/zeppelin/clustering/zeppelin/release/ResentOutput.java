@@ -3,9 +3,11 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.helium.Application;
@@ -26,6 +28,17 @@ import org.apache.zeppelin.resource.ResourceSet;
  */
 @TouchesZeppelin(ProcessServer.RESEND)
 public final class ResentOutput extends Application {
+
+  /**
+   * Live output keeps at least so many characters or bytes of a text, and at most twice as many.
+   */
+  public static final int KEPT = 1 << 20;
+
+  /** Replaces the beginning of a longer text. */
+  public static final String GAP = "\n[Earlier output is left out while the paragraph runs]\n";
+
+  /** An older message keeps this much when newer ones have used all room. */
+  private static final int SHORT_BYTES = 1_024;
 
   /**
    * @param context names the paragraph
@@ -67,16 +80,43 @@ public final class ResentOutput extends Application {
   }
 
   /** Includes blank messages, unlike Zeppelin's own list, because later events count them. */
-  private static List<InterpreterResultMessage> messages(InterpreterOutput out) throws IOException {
+  static List<InterpreterResultMessage> messages(InterpreterOutput out) throws IOException {
     List<InterpreterResultMessage> messages = new ArrayList<>();
-    for (int i = 0; i < out.size(); i++) {
-      messages.add(out.getOutputAt(i).toInterpreterResultMessage());
+    int room = 2 * KEPT;
+    for (int i = out.size() - 1; i >= 0; i--) {
+      InterpreterResultMessage message = end(out.getOutputAt(i), Math.max(room, SHORT_BYTES));
+      room -= message.getType() == InterpreterResult.Type.TEXT ? message.getData().length() : 0;
+      messages.add(0, message);
     }
     if (messages.isEmpty()) {
       // An empty list would also remove the links of the paragraph, such as those to Spark jobs.
       messages.add(new InterpreterResultMessage(InterpreterResult.Type.TEXT, ""));
     }
     return messages;
+  }
+
+  /** Zeppelin's limit does not count redraws, so a copy of a whole text could exhaust the heap. */
+  private static InterpreterResultMessage end(InterpreterResultMessageOutput message, int maxBytes)
+      throws IOException {
+    List<?> parts = (List<?>) ProcessServer.PARTS.read(message);
+    synchronized (parts) {
+      if (message.getType() != InterpreterResult.Type.TEXT
+          || !parts.stream().allMatch(byte[].class::isInstance)
+          || parts.stream().mapToLong(part -> ((byte[]) part).length).sum() <= maxBytes) {
+        return message.toInterpreterResultMessage();
+      }
+      byte[] end = new byte[maxBytes];
+      ListIterator<?> backwards = parts.listIterator(parts.size());
+      int free = maxBytes;
+      while (free > 0) {
+        byte[] part = (byte[]) backwards.previous();
+        int length = Math.min(free, part.length);
+        free -= length;
+        System.arraycopy(part, part.length - length, end, free, length);
+      }
+      return new InterpreterResultMessage(
+          message.getType(), GAP + new String(end, Charset.defaultCharset()));
+    }
   }
 
   @Override

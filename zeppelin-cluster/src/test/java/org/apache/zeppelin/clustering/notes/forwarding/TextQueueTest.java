@@ -26,7 +26,7 @@ public class TextQueueTest {
 
   @Test
   public void batchesKeepTheOrderAndTheLimit() {
-    TextQueue queue = new TextQueue(100, 10, 1);
+    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
     for (int i = 0; i < 6; i++) {
       queue.add(text(i, 4));
     }
@@ -42,7 +42,7 @@ public class TextQueueTest {
 
   @Test
   public void smallMessagesOvertakeTheLargeOnesOfOtherBrowsers() {
-    TextQueue queue = new TextQueue(100, 10, 1);
+    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
     queue.add(text(1, 50));
     List<BrowserText> large = queue.takeBatch();
     queue.add(text(1, 1));
@@ -61,7 +61,7 @@ public class TextQueueTest {
 
   @Test
   public void aFullQueueDropsAllMessagesAndReportsTheGapOnce() {
-    TextQueue queue = new TextQueue(3, 1_000, 1);
+    TextQueue queue = new TextQueue(3, 1_000, 1, new OutputBacklog());
     for (int i = 0; i < 4; i++) {
       queue.add(text(i, 1));
     }
@@ -80,7 +80,7 @@ public class TextQueueTest {
       Random random = new Random(seed);
       int maxLarge = 1 + random.nextInt(3);
       int maxWaiting = random.nextBoolean() ? 6 : 10_000;
-      TextQueue queue = new TextQueue(maxWaiting, 12, maxLarge);
+      TextQueue queue = new TextQueue(maxWaiting, 12, maxLarge, new OutputBacklog());
       List<List<BrowserText>> sent = new ArrayList<>();
       Map<Long, Integer> added = new HashMap<>();
       Map<Long, Integer> arrived = new HashMap<>();
@@ -114,6 +114,33 @@ public class TextQueueTest {
       if (!gap) {
         assertEquals("seed " + seed, added, arrived);
       }
+    }
+  }
+
+  private static String message(String operation, int length) {
+    return "{\n  \"op\": \""
+        + operation
+        + "\", \"data\": {\"data\": \""
+        + "x".repeat(length)
+        + "\"}}";
+  }
+
+  @Test
+  public void noticesReplaceAFloodOfOutputButNoOtherMessage() {
+    TextQueue queue = new TextQueue(100, 1_000_000, 1, new OutputBacklog(10_000));
+    String flood = message("PARAGRAPH_APPEND_OUTPUT", 30_000);
+    String line = message("PARAGRAPH_APPEND_OUTPUT", 80);
+    String result = message("PARAGRAPH", 30_000);
+    for (int round = 0; round < 2; round++) {
+      List.of(result, flood, flood, flood, line, result)
+          .forEach(text -> queue.add(new BrowserText(1, text)));
+      List<BrowserText> batch = queue.takeBatch();
+      queue.done(batch);
+      List<String> sent = new ArrayList<>();
+      batch.forEach(text -> sent.add(text.getText()));
+      assertTrue(sent.remove(3).contains("left out"));
+      assertEquals(List.of(result, flood, flood, line, result), sent);
+      assertFalse(queue.takeGap());
     }
   }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.notes.forwarding.OutputBacklog;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.junit.Before;
 import org.junit.Test;
@@ -19,7 +20,7 @@ import org.junit.Test;
 /** A page gets its messages in order, and none before the save that it follows. */
 public class HeldMessagesTest {
 
-  private final HeldMessages held = new HeldMessages();
+  private final HeldMessages held = new HeldMessages(new OutputBacklog(1_000));
   private final NotebookSocket socket = mock(NotebookSocket.class);
   private final List<String> received = new ArrayList<>();
   private final CompletableFuture<Boolean> first = new CompletableFuture<>();
@@ -103,5 +104,20 @@ public class HeldMessagesTest {
     send("PARAGRAPH", "NOTES_INFO", "PARAGRAPH_ADDED", "NOTE", "PARAGRAPH");
     first.complete(false);
     assertEquals(List.of("NOTES_INFO", "NOTE", "PARAGRAPH"), received);
+  }
+
+  @Test
+  public void outputThatWaitsForASaveHasABound() {
+    for (CompletableFuture<Boolean> save : List.of(first, second)) {
+      received.clear();
+      held.hold(socket, save);
+      for (int i = 0; i < 200; i++) {
+        send("PARAGRAPH_APPEND_OUTPUT");
+      }
+      send("PARAGRAPH");
+      save.complete(true);
+      // 63 messages of 32 characters reach twice the limit.
+      assertEquals(63, received.indexOf("PARAGRAPH"));
+    }
   }
 }

@@ -223,4 +223,30 @@ public class ParagraphOutputTest {
           printed.stream().map(text -> Map.entry("TEXT", text)).collect(Collectors.toList()));
     }
   }
+
+  /** Zeppelin sends all text before the first line break again, as an update. */
+  @Test
+  public void pageThatOpensLateGetsOnlyTheEndOfALongUpdate() {
+    output.update(0, "TEXT", "\r42 %".repeat(2_000_000) + "done");
+    output.update(1, "IMG", "x".repeat(5_000_000));
+    pages.open(output);
+    assertEquals(10_000_004, pages.all.get(0).get(0).length());
+    String late = pages.all.get(1).get(0);
+    assertTrue("characters: " + late.length(), late.length() < 3_000_000);
+    assertTrue(late.contains("left out") && late.endsWith("42 %done"));
+    assertEquals(5_000_000, pages.all.get(1).get(1).length());
+  }
+
+  @Test
+  public void floodInManyMessagesHasTheSameBound() {
+    for (int index = 0; index < 20; index++) {
+      output.append(index, "x".repeat(500_000));
+    }
+    output.send();
+    pages.open(output);
+    assertEquals(10_000_000, String.join("", pages.all.get(0).values()).length());
+    assertTrue(String.join("", pages.all.get(1).values()).length() < 3_000_000);
+    assertTrue(pages.all.get(1).get(0).contains("left out"));
+    assertEquals(500_000, pages.all.get(1).get(19).length());
+  }
 }
