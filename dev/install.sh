@@ -428,6 +428,42 @@ main() {
   grep -q "' # zeppelin\.cluster\.addr\$" "$ours" || ! settings_missing ||
     say "zeppelin.cluster.addr is not set, so Zeppelin runs without a cluster:" \
       "set it with --set or in zeppelin-site.xml"
+  check_hosts
+}
+
+# value_of KEY: prints a setting of the module from this script, or else from zeppelin-site.xml.
+value_of() {
+  sed -n "s/^  export [A-Z_]*='\(.*\)' # $1\$/\1/p" "$ours" | grep . ||
+    { tr -d '[:space:]' <"$conf/zeppelin-site.xml"; } 2>/dev/null |
+    sed -n "s|.*<name>$1</name><value>\([^<]*\)<.*|\1|p" || true
+}
+
+# Warns if /etc/hosts gives a server a loopback address, and it will not listen on all addresses.
+check_hosts() {
+  local key host hosts text found='' several=false remedy='set'
+  case $(value_of zeppelin.cluster.bind) in
+    0.0.0.0 | :: | '[::]') return 0 ;;
+    '')
+      for key in secret.file tls.certificate tls.keystore; do
+        [[ -z $(value_of "zeppelin.cluster.$key") ]] || return 0
+      done
+      remedy='set zeppelin.cluster.secret.file, or, if all networks of this machine are trusted, set'
+      ;;
+  esac
+  IFS=', ' read -r -a hosts <<<"$(value_of zeppelin.cluster.addr)"
+  for host in ${hosts[@]+"${hosts[@]}"}; do
+    host=${host%:*}
+    [[ $host != localhost && $host != 127.* ]] || continue
+    if text=$(grep -siE -m 1 "^[[:space:]]*127\.[^#]*[[:space:]]${host//./\\.}([[:space:]#]|\$)" \
+      /etc/hosts); then
+      found=$text
+    else
+      several=true
+    fi
+  done
+  [[ -z $found ]] || ! $several ||
+    say "No cluster can form, because the line '$found' in /etc/hosts gives this server a loopback" \
+      "address: remove the name from this line, or $remedy zeppelin.cluster.bind=0.0.0.0"
 }
 
 # True if neither zeppelin-site.xml nor zeppelin-env.sh sets zeppelin.cluster.addr.

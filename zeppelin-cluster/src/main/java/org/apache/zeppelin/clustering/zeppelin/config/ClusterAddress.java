@@ -7,9 +7,11 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
@@ -73,11 +75,7 @@ final class ClusterAddress {
   }
 
   private static boolean resolves(String host) {
-    try {
-      return InetAddress.getByName(host) != null;
-    } catch (UnknownHostException e) {
-      return false;
-    }
+    return Machine.resolve(host).isPresent();
   }
 
   private static boolean isHere(String host) {
@@ -131,6 +129,22 @@ final class ClusterAddress {
           "correct the name, add it to DNS or to the hosts file, or set zeppelin.cluster.bind");
     }
     return given.isEmpty() ? Membership.host(self) : given;
+  }
+
+  /** As {@link #bind}, with regard to /etc/hosts. */
+  ListenAddress listen(String given, boolean tls) {
+    List<Optional<InetAddress>> others =
+        servers.stream()
+            .filter(server -> !server.equals(self))
+            .map(Membership::host)
+            .map(
+                host ->
+                    unresolved.contains(host)
+                        ? Optional.<InetAddress>empty()
+                        : Machine.resolve(host))
+            .collect(Collectors.toList());
+    return ListenAddress.choose(
+        bind(given), !given.isEmpty(), Machine.loopbackLine(Membership.host(self)), others, tls);
   }
 
   private static void check(String addr, String entry, List<String> before) {
