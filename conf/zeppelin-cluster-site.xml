@@ -135,7 +135,8 @@
     <name>zeppelin.cluster.bind</name>
     <value></value>
     <description>Per server: the address on which the Raft port and the service port listen. Empty:
-      the host of this server in zeppelin.cluster.addr.</description>
+      the host of this server in zeppelin.cluster.addr. If /etc/hosts gives this name a loopback
+      address, ports with TLS listen on all addresses, unless the other servers are on loopback too.</description>
   </property>
   <property>
     <name>zeppelin.cluster.service.port</name>

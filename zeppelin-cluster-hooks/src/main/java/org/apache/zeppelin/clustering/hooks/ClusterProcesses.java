@@ -60,8 +60,13 @@ public interface ClusterProcesses {
    */
   void closeAll();
 
-  /** Called when Zeppelin's server for events of interpreter processes accepts calls. */
-  void eventServerStarted(TServer server);
+  /**
+   * Called when Zeppelin's server for events of interpreter processes accepts calls.
+   *
+   * @param host the address that Zeppelin has chosen for it
+   * @return the address that processes must call
+   */
+  String eventServerStarted(TServer server, String host);
 
   /**
    * Called for each call to the event port. Normally an interpreter process makes the call, but any

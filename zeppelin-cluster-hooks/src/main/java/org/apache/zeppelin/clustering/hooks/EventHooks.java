@@ -15,9 +15,11 @@ final class EventHooks {
     private Started() {}
 
     @Advice.OnMethodExit
-    static void exit(@Advice.FieldValue("thriftServer") TServer server) {
+    static void exit(
+        @Advice.FieldValue("thriftServer") TServer server,
+        @Advice.FieldValue(value = "host", readOnly = false) String host) {
       if (ClusterHooks.cluster() != null && server != null) {
-        ClusterHooks.cluster().processes().eventServerStarted(server);
+        host = ClusterHooks.cluster().processes().eventServerStarted(server, host);
       }
     }
   }

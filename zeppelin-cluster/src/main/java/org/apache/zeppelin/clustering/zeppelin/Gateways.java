@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
@@ -109,7 +110,13 @@ final class Gateways implements AutoCloseable {
         new CurrentParagraph(
             () -> joined.present().map(member -> member.interpreters().output()).orElse(null));
     this.runs = new ParagraphRuns(paragraph, kept, joined::await);
-    this.processes = new ProcessGateway(serverId, settings.zeppelin(), connections, joined);
+    this.processes =
+        new ProcessGateway(
+            serverId,
+            new AnnouncedAddress(settings.ownHost(), settings.servers()),
+            settings.zeppelin(),
+            connections,
+            joined);
 
     this.own = new OwnNotes(services, zeppelin, kept, joined::await);
     this.notes = new NoteGateway(zeppelin, kept, joined);

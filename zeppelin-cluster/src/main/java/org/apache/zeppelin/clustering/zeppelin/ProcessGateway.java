@@ -9,6 +9,7 @@ import org.apache.thrift.server.TServer;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 final class ProcessGateway implements ClusterProcesses {
 
   private final String self;
+  private final AnnouncedAddress address;
   private final ZeppelinConfiguration configuration;
   private final EventConnections connections;
   private final JoinedMember joined;
@@ -31,10 +33,12 @@ final class ProcessGateway implements ClusterProcesses {
    */
   ProcessGateway(
       String self,
+      AnnouncedAddress address,
       ZeppelinConfiguration configuration,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
+    this.address = address;
     this.configuration = configuration;
     this.connections = connections;
     this.joined = joined;
@@ -59,6 +63,7 @@ final class ProcessGateway implements ClusterProcesses {
   @Override
   public void launching(ExecRemoteInterpreterProcess process) {
     LaunchShortcuts.skipNeedlessDownload(process, configuration);
+    address.addTo(process.getEnv());
   }
 
   @Override
@@ -91,8 +96,9 @@ final class ProcessGateway implements ClusterProcesses {
   }
 
   @Override
-  public void eventServerStarted(TServer server) {
+  public String eventServerStarted(TServer server, String host) {
     server.setServerEventHandler(connections);
+    return address.ofEventServer(host);
   }
 
   @Override

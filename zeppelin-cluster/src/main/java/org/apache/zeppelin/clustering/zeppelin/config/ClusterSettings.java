@@ -62,6 +62,7 @@ public final class ClusterSettings {
 
   private final ClusterAddress address;
   private final String bind;
+  private final Optional<String> bindWarning;
   private final int servicePort;
   private final int webPort;
   private final Set<String> labels;
@@ -109,7 +110,6 @@ public final class ClusterSettings {
     this.address = ClusterAddress.read(reader);
     this.webPort = webPort;
     String ownHost = Membership.host(address.self());
-    this.bind = address.bind(reader.text("zeppelin.cluster.bind", ""));
     int port = reader.whole("zeppelin.cluster.service.port", 0, 0);
     this.servicePort = port == 0 ? Membership.port(address.self()) + SERVICE_PORT_OFFSET : port;
     this.labels = reader.words("zeppelin.cluster.labels");
@@ -118,6 +118,11 @@ public final class ClusterSettings {
     SecurityReader securities = new SecurityReader(reader, Path.of(home));
     String name = reader.text("zeppelin.cluster.name", "zeppelin");
     this.security = securities.read(name, ownHost);
+    ListenAddress listen =
+        address.listen(
+            reader.text(ListenAddress.BIND, ""), security.kind() != SecuritySettings.Kind.NONE);
+    this.bind = listen.address;
+    this.bindWarning = listen.warning;
     this.insecure = securities.insecure(security, bind, address.resolved());
     this.adminRole = reader.text("zeppelin.cluster.admin.role", "admin");
     this.rpcLimits = ConnectionReader.limits(reader);
@@ -304,6 +309,11 @@ public final class ClusterSettings {
 
   public String bind() {
     return bind;
+  }
+
+  /** Present if a line of /etc/hosts and the address of the ports do not fit together. */
+  public Optional<String> bindWarning() {
+    return bindWarning;
   }
 
   public int servicePort() {

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -63,6 +65,12 @@ final class FactReader {
     for (String server : settings.resolvedServers()) {
       String host = Membership.host(server);
       addresses.put(host, InetAddress.getByName(host).getHostAddress());
+    }
+    if (settings.bindWarning().isEmpty() && Machine.loopbackLine(settings.ownHost()).isPresent()) {
+      // The line does no harm. Other servers must resolve the name to the network address.
+      new Machine(settings.ownHost())
+          .networkAddress(List.copyOf(addresses.keySet()))
+          .ifPresent(address -> addresses.put(settings.ownHost(), address));
     }
     return addresses;
   }

@@ -201,6 +201,7 @@ public final class ClusterServices {
         release);
     settings.warnings().forEach(LOGGER::warn);
     settings.unresolvedNames().forEach(LOGGER::warn);
+    settings.bindWarning().ifPresent(LOGGER::warn);
     settings.securityWarning().ifPresent(LOGGER::warn);
     // Before the waits below: a server that waits can be stopped at once.
     settings.drainFile().ifPresent(this::watchDrainFile);
