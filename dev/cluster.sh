@@ -64,6 +64,9 @@ for up:
                    network, process table, host name, /etc/hosts, /tmp and ordinary user; needs
                    root. Its disk /var/lib/zeppelin is DIR/nN. Put files that settings name into
                    DIR/shared, which has the same path on all machines
+  --debian-hosts   with --machines: the servers are named machine1 and so on, /etc/hosts maps the own
+                   name to 127.0.1.1, and each machine has a bridge with the same address, as with
+                   Docker. zeppelin.cluster.bind and ZEPPELIN_LOCAL_IP are not set
   --subnet S       with --machines: 0 to 255 (default: that of the earlier cluster, or a free one)
   --fresh          first delete the files of an earlier cluster in DIR
 for up and start, --env also for boot (a later start does not remember them; both may be repeated):
@@ -102,6 +105,7 @@ more_interpreters=()
 modules=()
 plain=false
 hosts=''
+debian_hosts=false
 names=''
 netns=''
 machines=false
@@ -152,6 +156,8 @@ address() {
 host() {
   if [[ -n $names ]]; then
     printf '%s%d' "${names%,*}" "$1"
+  elif $debian_hosts; then
+    printf 'machine%d' "$1"
   elif [[ -n $hosts ]] || $machines; then
     address "$1"
   else
@@ -172,6 +178,7 @@ save_cluster() {
   printf '%s\n' "servers=$servers" "port=$port" "zeppelin=$zeppelin" "plain=$plain" \
     "hosts=$hosts" "names=$names" "netns=$netns" >"$dir/cluster"
   ! $machines || printf 'subnet=%d\n' "$subnet" >>"$dir/cluster"
+  ! $debian_hosts || printf 'debian_hosts=true\n' >>"$dir/cluster"
 }
 
 load_cluster() {
@@ -187,6 +194,7 @@ load_cluster() {
       hosts) hosts=$value ;;
       names) names=$value ;;
       netns) netns=$value ;;
+      debian_hosts) debian_hosts=true ;;
       subnet) machines=true subnet=$value ;;
       *) fail "$dir/cluster has an unknown entry '$key': delete $dir" ;;
     esac
@@ -374,7 +382,7 @@ write_site() {
     settings[zeppelin.cluster.server]=$(host "$n"):$(raft_port "$n")
     settings[zeppelin.cluster.service.port]=$(service_port "$n")
     settings[zeppelin.cluster.dir]=$here/raft
-    settings[zeppelin.cluster.bind]=$(address "$n")
+    $debian_hosts || settings[zeppelin.cluster.bind]=$(address "$n")
     # All servers share this machine, so there is no less busy one to wait for.
     settings[zeppelin.cluster.placement.threshold.cpu]=1
     settings[zeppelin.cluster.placement.threshold.memory]=1
@@ -552,6 +560,8 @@ up() {
     "$root/dev/machine.sh" check
   elif [[ -n $subnet ]]; then
     fail "--subnet $subnet: it needs --machines"
+  elif $debian_hosts; then
+    fail "--debian-hosts: it needs --machines"
   fi
   local named=()
   [[ -z $hosts ]] || IFS=, read -r -a named <<<"$hosts"
@@ -703,7 +713,7 @@ status() {
   ! $json || printf '['
   for ((n = 1; n <= servers; n++)); do
     url=$(host "$n")
-    [[ -z $names ]] || url=$(address "$n")
+    [[ -z $names && $machines == false ]] || url=$(address "$n")
     url=http://$url:$(http_port "$n")
     pid=$(server_pid "$n") || pid=''
     cluster=''
@@ -861,6 +871,7 @@ main() {
       up:--names) names=$2 && shift ;;
       up:--netns) netns=$2 && shift ;;
       up:--machines) machines=true ;;
+      up:--debian-hosts) debian_hosts=true ;;
       up:--subnet)
         [[ $2 == 0 ]] || is_number --subnet "$2" 0 255
         subnet=$2 && shift

@@ -82,6 +82,10 @@ boot_machine() {
   for ((i = 1; i <= servers; i++)); do
     ((i == n)) || printf '%s machine%d\n' "$(address "$i")" "$i"
   done | machine run-as-root "$n" tee -a /etc/hosts >/dev/null
+  ! $debian_hosts || machine run-as-root "$n" sh -ec "
+    sed -i 's/.* machine$n\$/127.0.1.1 machine$n/' /etc/hosts
+    ip link add docker0 up type bridge
+    ip address add 198.19.0.1/24 dev docker0"
 }
 
 # The jar in the archive is replaced, because of --module and of builds that leave out the archive.
@@ -94,7 +98,7 @@ install_on_machine() {
 }
 
 start_on_machine() {
-  local n=$1 here name=zeppelin-n$1-machine$1 start pid
+  local n=$1 here name=zeppelin-n$1-machine$1 start pid local_ip=()
   local options=${ZEPPELIN_JAVA_OPTS:-} intp_options=${ZEPPELIN_INTP_JAVA_OPTS:-}
   here=$(server_dir "$n")
   $plain || is_built_in || install_on_machine "$n"
@@ -108,10 +112,11 @@ start_on_machine() {
   start="$machine_home/bin/zeppelin-daemon.sh start"
   [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
     start="$machine_home/bin/zeppelin.sh & echo \$! >run/$name.pid"
+  $debian_hosts || local_ip=("ZEPPELIN_LOCAL_IP=$(address "$n")")
   # await_servers reports a failed start, with the log.
   on_machine "$n" "ZEPPELIN_HOME=$machine_home" "ZEPPELIN_CONF_DIR=$machine_disk/conf" \
     "ZEPPELIN_LOG_DIR=$machine_disk/logs" "ZEPPELIN_PID_DIR=$machine_disk/run" \
-    "ZEPPELIN_IDENT_STRING=n$n" "ZEPPELIN_LOCAL_IP=$(address "$n")" \
+    "ZEPPELIN_IDENT_STRING=n$n" "${local_ip[@]}" \
     "ZEPPELIN_MEM=${ZEPPELIN_MEM:--Xmx512m}" \
     "ZEPPELIN_JAVA_OPTS=${options//'{n}'/$n}" "ZEPPELIN_INTP_MEM=${ZEPPELIN_INTP_MEM:--Xmx256m}" \
     "ZEPPELIN_INTP_JAVA_OPTS=-Dzeppelin.cluster.dev=$dir ${intp_options//'{n}'/$n}" \

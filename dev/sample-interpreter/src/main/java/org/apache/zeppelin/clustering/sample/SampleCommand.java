@@ -32,6 +32,7 @@ final class SampleCommand {
     PROGRESS("N", "MILLIS"),
     PROPERTY("NAME"),
     READ("USER", "NOTE"),
+    REDRAW("N"),
     REGISTER("GROUP", "N"),
     RUN("NOTE"),
     SET("NAME", "VALUE"),

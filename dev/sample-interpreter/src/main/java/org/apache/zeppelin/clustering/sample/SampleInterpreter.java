@@ -193,6 +193,8 @@ public final class SampleInterpreter extends Interpreter {
           return print(properties.getProperty(command.text(0), "none"));
         case READ:
           return read(command.text(0), command.text(1));
+        case REDRAW:
+          return redraw(command.number(0));
         case REGISTER:
           RegisterInfo register = new RegisterInfo("127.0.0.1", command.number(1), command.text(0));
           return ask(
@@ -329,6 +331,19 @@ public final class SampleInterpreter extends Interpreter {
       for (int i = 1; i <= lines; i++) {
         print("line " + i);
         if (!pause(millis)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    /** Prints so many MB of a progress bar, which Zeppelin's limit of the output does not count. */
+    private boolean redraw(int megabytes) throws IOException, InterruptedException {
+      String bars = ("\r" + "#".repeat(99)).repeat(1_000);
+      for (int i = 0; i < 10L * megabytes; i++) {
+        context.out.write(bars);
+        context.out.flush();
+        if (!pause(0)) {
           return false;
         }
       }
