@@ -123,7 +123,7 @@ public class LiveOutputIT {
       cluster.await(
           "the loss of the process",
           () -> cluster.log(manager).substring(logged),
-          log -> log.contains("Interpreter group removed"));
+          log -> log.contains("phase=RELEASED"));
       cluster.awaitOnline(SERVERS);
       own.awaitOutputOfFault();
       Files.writeString(end, "");

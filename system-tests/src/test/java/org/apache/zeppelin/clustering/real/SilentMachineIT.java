@@ -35,9 +35,13 @@ public class SilentMachineIT {
     final String paragraph;
 
     Started(int server, String note, String text) throws Exception {
-      this.note = note;
-      this.paragraph = cluster.paragraph(server, note, text);
+      this(note, cluster.paragraph(server, note, text));
       cluster.start(server, note, paragraph);
+    }
+
+    Started(String note, String paragraph) {
+      this.note = note;
+      this.paragraph = paragraph;
     }
 
     JsonObject await(String text) throws Exception {
@@ -103,7 +107,13 @@ public class SilentMachineIT {
     String idle = withVariable(2, "blip");
     JsonElement pid = cluster.process(1, "blip").get("pid");
     try (Browser browser = Browser.open(cluster, 2, watched)) {
-      List<Started> running = List.of(printing(1, watched, "blip"), printing(3, ofSick, "blip"));
+      String whole = cluster.note(3, "whole", set("blip"));
+      Started middle = new Started(whole, cluster.paragraph(3, whole, threeLines(whole, "blip")));
+      Started last = new Started(whole, cluster.paragraph(3, whole, get("blip")));
+      cluster.post(3, "/notebook/job/" + whole + "?blocking=false", Map.of());
+      middle.await("RUNNING");
+      List<Started> running =
+          List.of(printing(1, watched, "blip"), printing(3, ofSick, "blip"), middle);
       Started waiting;
       cluster.script("unplug", "3");
       try {
@@ -139,6 +149,7 @@ public class SilentMachineIT {
         assertEquals("begun", on("cat /tmp/" + run.note));
       }
       assertEquals("TEXT 42", waiting.awaitEnd("FINISHED"));
+      assertEquals("TEXT 42", last.awaitEnd("FINISHED"));
     }
     awaitManager3("blip");
     assertEquals(pid, cluster.process(1, "blip").get("pid"));
@@ -241,19 +252,19 @@ public class SilentMachineIT {
     return note;
   }
 
-  /** Starts a run that prints three lines, the later ones when a file exists. */
-  private static Started printing(int server, String note, String setting) throws Exception {
+  /** A paragraph that prints three lines, the later ones when a file exists. */
+  private static String threeLines(String note, String setting) {
     String text =
         python
             ? "import os, time\nos.system('echo begun >>/tmp/NOTE')\nprint('one')\n"
                 + "while not os.path.exists('FILE-second'): time.sleep(0.1)\nprint('two')\n"
                 + "while not os.path.exists('FILE-third'): time.sleep(0.1)\nprint('three')"
             : "append /tmp/NOTE begun\necho one\nwait FILE-second\necho two\nwait FILE-third\necho three";
-    Started run =
-        new Started(
-            server,
-            note,
-            "%" + setting + " " + text.replace("FILE", "/tmp/" + setting).replace("NOTE", note));
+    return "%" + setting + " " + text.replace("FILE", "/tmp/" + setting).replace("NOTE", note);
+  }
+
+  private static Started printing(int server, String note, String setting) throws Exception {
+    Started run = new Started(server, note, threeLines(note, setting));
     cluster.await("the run", () -> on("cat /tmp/" + note), "begun"::equals);
     run.await("RUNNING");
     // An edit saves the note, with this status.

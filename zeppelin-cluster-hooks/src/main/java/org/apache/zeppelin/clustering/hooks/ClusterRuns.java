@@ -62,6 +62,9 @@ public interface ClusterRuns {
    */
   boolean aborts(Paragraph paragraph);
 
+  /** True if the process of the paragraph does not answer. A waiting run can hold its lock. */
+  boolean isSilent(Paragraph paragraph);
+
   /**
    * Called before a paragraph is put into the queue of its interpreter. Blocks briefly while the
    * idle process of this interpreter is about to be stopped.

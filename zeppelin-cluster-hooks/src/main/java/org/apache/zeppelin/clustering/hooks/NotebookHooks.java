@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,7 +66,11 @@ final class NotebookHooks {
       if (skipped) {
         Paragraph copy = new Paragraph(note.getParagraph(paragraphId));
         copy.setAuthenticationInfo(user);
-        completions = copy.completion(buffer, cursor);
+        copy.setText(buffer);
+        completions =
+            ClusterHooks.cluster().runs().isSilent(copy)
+                ? new ArrayList<>()
+                : copy.completion(buffer, cursor);
       }
     }
   }

@@ -163,7 +163,7 @@ final class Effects {
       if (WarmUps.runsIn(metadata.local(), group)) {
         // No paragraph has run, and Zeppelin 0.10 would first wait for the opening to end.
         cancel.run();
-      } else {
+      } else if (effect.process.process().probe() == Probe.Outcome.ANSWERS) {
         effect.process.closeSessions(cancel);
       }
     } catch (RuntimeException e) {

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class Homecoming {
   private static final Logger LOGGER = LoggerFactory.getLogger(Homecoming.class);
 
+  /** For so many checks, the manager of a silent process may be connecting to it again. */
+  private static final int FIRST_CHECKS = 3;
+
   private final Metadata metadata;
   private final Servers servers;
   private final LocalInterpreters local;
@@ -35,6 +38,7 @@ final class Homecoming {
 
   // Used by one check at a time.
   private final Set<ProcessRef> wanted = new HashSet<>();
+  private long checks;
   private Optional<String> onlineSession = Optional.empty();
 
   Homecoming(Metadata metadata, Servers servers, LocalInterpreters local, ProcessControl control) {
@@ -78,6 +82,7 @@ final class Homecoming {
   private void takeBack(Optional<String> session) {
     if (!session.equals(onlineSession)) {
       wanted.clear();
+      checks = 0;
       if (session.isPresent()) {
         Set<LaunchedProcess> here = Set.copyOf(local.launched());
         for (Entry entry : metadata.latest().list(Keys.PROCESS_PREFIX)) {
@@ -91,6 +96,7 @@ final class Homecoming {
       onlineSession = session;
     }
     wanted.removeIf(this::isHome);
+    checks++;
   }
 
   /** Requests the process if a server on another machine manages it. */
@@ -106,6 +112,13 @@ final class Homecoming {
     if (Machine.same(host(process.get().manager()), host(servers.id()))) {
       // Until then, the leader can still take it.
       return view.session(process.get().managerSession()).isPresent();
+    }
+    if (checks < FIRST_CHECKS
+        && view.read(
+                Keys.process(ref.getInterpreterGroupId()),
+                entry -> entry.getValue().getProcess().isSilent())
+            .orElse(false)) {
+      return false;
     }
     try {
       control.move(process.get(), servers.id());

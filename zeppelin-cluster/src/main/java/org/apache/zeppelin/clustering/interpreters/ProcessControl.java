@@ -168,6 +168,12 @@ public final class ProcessControl {
    * @throws RefusedException if the process cannot be handed over now; the message gives the reason
    */
   void moveHere(ProcessRef ref, String server) throws TException {
+    for (Entry silent : supervisor.silent()) {
+      if (ProcessCommands.ref(silent).equals(ref)) {
+        requestTakeover(ref, silent.getVersion(), server);
+        return;
+      }
+    }
     ManagedProcess process = supervisor.require(ref);
     if (process.process().existing()) {
       throw new RefusedException(

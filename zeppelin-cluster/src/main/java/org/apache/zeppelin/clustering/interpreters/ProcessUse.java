@@ -129,7 +129,10 @@ public final class ProcessUse {
   }
 
   void closeSessionHere(ProcessRef ref, String sessionId) throws TException {
-    Optional<ProcessEntry> silent = supervisor.unanswering(ref);
+    Optional<ProcessEntry> silent =
+        supervisor
+            .unanswering(ref)
+            .filter(process -> process.isSilent() || isLast(process, sessionId));
     if (silent.isPresent()) {
       requireLastSession(silent.get(), sessionId);
     } else if (!supervisor
@@ -141,10 +144,15 @@ public final class ProcessUse {
     stopHere(ref);
   }
 
+  private static boolean isLast(ProcessEntry process, String sessionId) {
+    return !process.isSetSessions()
+        || Set.of(sessionId).containsAll(process.getSessions().keySet());
+  }
+
   /** One user must not give up the variables of the others. */
   private static void requireLastSession(ProcessEntry process, String sessionId)
       throws RefusedException {
-    if (process.isSetSessions() && !Set.of(sessionId).containsAll(process.getSessions().keySet())) {
+    if (!isLast(process, sessionId)) {
       throw new RefusedException(
           "the process on "
               + ProcessLife.machineOf(process)

@@ -177,10 +177,18 @@ public final class Supervisor {
   }
 
   private void finished(Effect<ManagedProcess> effect, Outcome outcome, Exception failure) {
-    if (outcome == Outcome.UNKNOWN && unanswering(effect.ref).isPresent() && hasRuns(effect.ref)) {
+    if (outcome == Outcome.UNKNOWN
+        && unanswering(effect.ref)
+            .filter(process -> isAbandoned(process) || hasRuns(effect.ref))
+            .isPresent()) {
       tell(effect.ref, ProcessLife::needed);
     }
     tell(effect.ref, life -> life.finished(effect, outcome, failure));
+  }
+
+  /** The machine of a server that was removed from the cluster is not expected back. */
+  private boolean isAbandoned(ProcessEntry process) {
+    return process.isSetLauncher() && !metadata.status().members().contains(process.getLauncher());
   }
 
   /** A run that waits for its result on an open connection does not call the manager. */

@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
@@ -561,6 +562,11 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public ZeppelinProcesses processCalls() {
     return interpreters.processes();
+  }
+
+  @Override
+  public SilentProcesses silence() {
+    return interpreters.silence();
   }
 
   @Override

@@ -70,6 +70,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final LiveOutput live;
   private final EventGateway events;
   private final InterpreterProcessProvider provider;
+  private final SilentProcesses silence;
   private final UnsentRuns unsent;
   private final ConfParagraphs conf;
   private final Replacement replacement;
@@ -161,7 +162,7 @@ final class MemberInterpreters implements AutoCloseable {
             live,
             (noteId, certain) -> owners.get().otherOwner(noteId, certain),
             gateways.audit.log());
-    SilentProcesses silence =
+    this.silence =
         new SilentProcesses(
             cluster,
             gateways.paragraph,
@@ -263,6 +264,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   InterpreterProcessProvider provider() {
     return provider;
+  }
+
+  SilentProcesses silence() {
+    return silence;
   }
 
   UnsentRuns unsent() {

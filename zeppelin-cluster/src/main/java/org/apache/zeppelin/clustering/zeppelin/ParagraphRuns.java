@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
@@ -110,6 +111,14 @@ final class ParagraphRuns implements ClusterRuns {
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
+  }
+
+  @Override
+  public boolean isSilent(Paragraph asking) {
+    return Optional.ofNullable(ZeppelinIdle.groupOf(asking, null))
+        .flatMap(member.get().interpreters().cluster().processes()::running)
+        .filter(ProcessEntry::isSilent)
+        .isPresent();
   }
 
   @Override

@@ -94,7 +94,7 @@ public final class ProcessLife<P> {
   private long takenVersion;
 
   private boolean offered;
-  private boolean fromAnotherServer;
+  private String formerManager;
 
   // The process.
   private P process;
@@ -303,7 +303,7 @@ public final class ProcessLife<P> {
   /** Begins a stop without a veto. Returns false if it is too late, or this is not the manager. */
   public boolean stop(StopCause why, String detail) {
     if (why == StopCause.SHUTDOWN) {
-      if (process == null || !answers) {
+      if (process == null || phase == Phase.SILENT) {
         // The next manager decides.
         return false;
       }
@@ -418,7 +418,12 @@ public final class ProcessLife<P> {
           exited = true;
           beginStop(
               StopCause.LOST,
-              "the process on " + machine() + " has ended with its server or machine");
+              "the process on "
+                  + machine()
+                  + " has ended with its server "
+                  + (stored().isSilent() && stored().isSetLauncher()
+                      ? stored().getLauncher()
+                      : formerManager));
         } else if (phase != Phase.STOPPING) {
           noAnswer();
         }
@@ -471,7 +476,7 @@ public final class ProcessLife<P> {
 
   private void adopt(boolean byOffer) {
     takenVersion = entry.getVersion();
-    fromAnotherServer = !isManager();
+    formerManager = stored().getManager();
     exited = false;
     offered = byOffer && !stored().isSilent();
     answers = true;
@@ -607,7 +612,10 @@ public final class ProcessLife<P> {
     }
     if (step == Step.CLOSE && work == null) {
       boolean mayWait = cause.close == StopCause.Close.YES && !deleted;
-      if (process != null && answers && !exited && (mayWait || stored().isExisting())) {
+      if (process != null
+          && !stored().isSilent()
+          && !exited
+          && (mayWait || stored().isExisting())) {
         begin(Kind.CLOSE);
       } else {
         step = Step.KILL;
@@ -736,7 +744,7 @@ public final class ProcessLife<P> {
 
   /** False for a process that this server has launched, or has kept over its own restart. */
   public boolean isFromAnotherServer() {
-    return fromAnotherServer;
+    return formerManager != null && !formerManager.equals(now.server);
   }
 
   public boolean isServing() {

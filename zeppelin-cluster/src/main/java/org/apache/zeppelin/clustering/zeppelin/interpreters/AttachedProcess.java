@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.probe.ConnectProbe;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
@@ -16,13 +19,17 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 @TouchesZeppelin("use a process that another server manages")
 final class AttachedProcess extends UnownedProcess {
 
+  private static final int CONNECT_MILLIS = 1_000;
+
   private final RunningProcess process;
   private final Consumer<RemoteInterpreterProcess> disconnect;
+  private final BooleanSupplier patient;
   private volatile String ended;
 
   /**
    * @param calls for a process on another machine; empty when Zeppelin's own connections are used
    * @param disconnect closes Zeppelin's connections to a process
+   * @param patient true if the calling thread waits for a process that does not answer
    */
   AttachedProcess(
       Optional<ProcessCalls> calls,
@@ -32,7 +39,8 @@ final class AttachedProcess extends UnownedProcess {
       int connectionPoolSize,
       String eventHost,
       int eventPort,
-      Consumer<RemoteInterpreterProcess> disconnect) {
+      Consumer<RemoteInterpreterProcess> disconnect,
+      BooleanSupplier patient) {
     super(
         calls,
         settingName,
@@ -46,6 +54,7 @@ final class AttachedProcess extends UnownedProcess {
         false);
     this.process = process;
     this.disconnect = disconnect;
+    this.patient = patient;
   }
 
   RunningProcess process() {
@@ -65,7 +74,11 @@ final class AttachedProcess extends UnownedProcess {
 
   @Override
   public boolean isRunning() {
-    return ended == null && super.isRunning();
+    return ended == null
+        && (super.isRunning()
+            || (patient.getAsBoolean()
+                && new ConnectProbe(CONNECT_MILLIS).probe(getHost(), getPort())
+                    != Probe.Outcome.REFUSED));
   }
 
   @Override

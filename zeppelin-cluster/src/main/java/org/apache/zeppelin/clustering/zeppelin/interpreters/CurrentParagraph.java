@@ -233,7 +233,11 @@ public final class CurrentParagraph {
    * Creates a notice for the paragraph that the calling thread runs, if any. Any thread may use it.
    */
   Notice notice() {
-    return new Notice(Optional.ofNullable(running.get()));
+    return notice(running.get());
+  }
+
+  Notice notice(Paragraph paragraph) {
+    return new Notice(Optional.ofNullable(paragraph));
   }
 
   /** Text that a paragraph shows in place of its output while the start of its process waits. */

@@ -121,7 +121,8 @@ public final class ProcessLinks {
         poolSize,
         settings.getInterpreterEventServer().getHost(),
         settings.getInterpreterEventServer().getPort(),
-        this::disconnect);
+        this::disconnect,
+        () -> calls.isPresent() && silence.isRun());
   }
 
   /** Empty for a process on this machine. Zeppelin's own connections have no timeout. */

@@ -62,12 +62,7 @@ public final class SilentProcesses implements ProcessUse.Patience {
               "Interpreter %s on machine %s does not answer. Wait, or restart the interpreter",
               interpreter, machine));
     }
-    CurrentParagraph.Notice notice = current.notice();
-    notice.show(
-        String.format(
-            "Waiting for machine %s: interpreter %s does not answer there. Its variables are kept"
-                + " for %s. To go on without them, restart the interpreter.",
-            machine, interpreter, Words.time(Duration.ofMillis(graceMillis))));
+    CurrentParagraph.Notice notice = show(run, process.get());
     Interpreter used = run.getInterpreter();
     boolean unsent = current.waitsUnsent();
     if (unsent) {
@@ -94,6 +89,35 @@ public final class SilentProcesses implements ProcessUse.Patience {
   }
 
   /**
+   * The same for the thread that continues the run of a whole note, before it asks the process
+   * about the last paragraph.
+   *
+   * @param sent shows the notice; null if it was removed
+   */
+  public void await(ProcessRef ref, Paragraph sent, BooleanSupplier left) throws IOException {
+    Optional<CurrentParagraph.Notice> notice = silent(ref).map(process -> show(sent, process));
+    while (silent(ref).isPresent()) {
+      if (left.getAsBoolean()) {
+        throw new IOException("this server no longer has the run");
+      }
+      cluster.use().awaitSilent(ref);
+    }
+    notice.ifPresent(CurrentParagraph.Notice::remove);
+  }
+
+  private CurrentParagraph.Notice show(Paragraph paragraph, ProcessEntry process) {
+    CurrentParagraph.Notice notice = current.notice(paragraph);
+    notice.show(
+        String.format(
+            "Waiting for machine %s: interpreter %s does not answer there. Its variables are kept"
+                + " for %s. To go on without them, restart the interpreter.",
+            ProcessLife.machineOf(process),
+            process.getSettingName(),
+            Words.time(Duration.ofMillis(graceMillis))));
+    return notice;
+  }
+
+  /**
    * Opens a connection. A run also waits if only this server gets no answer, or the manager has not
    * noticed the silence yet.
    */
@@ -109,15 +133,20 @@ public final class SilentProcesses implements ProcessUse.Patience {
       } catch (IOException e) {
         boolean inTime =
             TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - since) < graceMillis;
-        if (current.running() == null
+        if (!isRun()
             || current.hasStopped()
             || !wanted.getAsBoolean()
             || !(silent(ref).isPresent() || (inTime && isSilence(e)))) {
           throw e;
         }
+        current.waitsUnsent();
         cluster.use().awaitSilent(ref);
       }
     }
+  }
+
+  boolean isRun() {
+    return current.running() != null;
   }
 
   private Optional<ProcessEntry> silent(ProcessRef ref) {

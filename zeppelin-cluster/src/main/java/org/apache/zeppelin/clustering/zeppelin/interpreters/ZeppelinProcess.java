@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.slf4j.Logger;
@@ -25,6 +27,9 @@ final class ZeppelinProcess implements LocalProcess {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcess.class);
   private static final int CONNECT_MILLIS = 1_000;
+
+  /** Twice the time that Kubernetes gives a pod to end. */
+  private static final long STOP_SECONDS = 60;
 
   /**
    * How long a process keeps the result of a run for the next owner of the note. A longer time
@@ -149,8 +154,13 @@ final class ZeppelinProcess implements LocalProcess {
   public void stop() {
     if (handle.isEmpty()) {
       // Without a process handle, only Zeppelin's stop request can end the process. For a
-      // container, the request returns when the container has ended.
-      requestStop();
+      // container, the request returns when the container has ended. It has no timeout.
+      long seconds =
+          probe() == Probe.Outcome.ANSWERS ? STOP_SECONDS : ProcessTermination.WAIT_SECONDS;
+      CompletableFuture.runAsync(
+              this::requestStop, task -> DaemonThreads.start("cluster-process-stop", task))
+          .completeOnTimeout(null, seconds, TimeUnit.SECONDS)
+          .join();
     } else {
       // A process that hangs does not answer Zeppelin's request, which has no timeout.
       if (!ProcessTermination.returns("cluster-process-stop", this::requestStop)) {

@@ -7,12 +7,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,15 +33,17 @@ final class SendMarks {
 
   private final InterpreterCluster cluster;
   private final ZeppelinProcesses processes;
+  private final SilentProcesses silence;
 
   /** The sender that each process records; empty for a process that records none. */
   private final Map<ProcessRef, Optional<String>> senders = new HashMap<>();
 
   private long sent;
 
-  SendMarks(InterpreterCluster cluster, ZeppelinProcesses processes) {
+  SendMarks(InterpreterCluster cluster, ZeppelinProcesses processes, SilentProcesses silence) {
     this.cluster = cluster;
     this.processes = processes;
+    this.silence = silence;
   }
 
   /**
@@ -73,16 +78,25 @@ final class SendMarks {
     return mark.contains("/") ? Optional.of(mark.split("/", 2)[0]) : Optional.empty();
   }
 
-  /** Asks about a paragraph of a former owner. A later process of the group has no answer. */
-  Arrival arrival(String paragraphId, String mark) {
+  /**
+   * Asks about a paragraph of a former owner. A later process of the group has no answer.
+   *
+   * @param shown null if the paragraph was removed
+   * @param left ends the wait for a silent process
+   */
+  Arrival arrival(String paragraphId, String mark, Paragraph shown, BooleanSupplier left) {
     if (mark.equals(NO_PROCESS)) {
       return Arrival.NEVER;
     }
     String[] parts = mark.split("/", 2);
     try {
+      Optional<RunningProcess> found = cluster.findExisting(parts[1]);
+      if (found.isPresent()) {
+        silence.await(found.get().ref(), shown, left);
+      }
       String answer =
-          cluster
-              .findExisting(parts[1])
+          found
+              .filter(process -> cluster.processes().entryOf(process.ref()).isPresent())
               .map(process -> processes.askReceived(process, parts[0], paragraphId))
               .orElse("");
       if (answer.equals(ReceivedParagraphs.NOT_RECEIVED)) {

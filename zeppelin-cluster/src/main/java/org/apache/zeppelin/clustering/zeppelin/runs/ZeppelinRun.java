@@ -376,8 +376,8 @@ final class ZeppelinRun implements LocalRun {
 
   @Override
   public Arrival arrival(String paragraphId, String mark) {
-    Arrival arrival = marks.arrival(paragraphId, mark);
     Paragraph paragraph = note.getParagraph(paragraphId);
+    Arrival arrival = marks.arrival(paragraphId, mark, paragraph, this::lost);
     // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
     if (arrival == Arrival.NEVER
         && paragraph != null

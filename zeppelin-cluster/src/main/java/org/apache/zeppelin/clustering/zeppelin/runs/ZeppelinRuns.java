@@ -43,6 +43,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
@@ -87,6 +88,8 @@ public final class ZeppelinRuns implements LocalRuns {
     InterpreterCluster processes();
 
     ZeppelinProcesses processCalls();
+
+    SilentProcesses silence();
 
     /** True when this server has begun to stop its interpreter processes. */
     boolean isStopping();
@@ -581,7 +584,7 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   SendMarks newMarks() {
-    return new SendMarks(member.processes(), member.processCalls());
+    return new SendMarks(member.processes(), member.processCalls(), member.silence());
   }
 
   Recovery recovery() {

@@ -26,7 +26,15 @@ public class AttachedProcessesTest {
             PropertyDiffs.none());
     AttachedProcess attached =
         new AttachedProcess(
-            Optional.empty(), process, "sample", 1_000, 1, "localhost", 3, disconnected -> {});
+            Optional.empty(),
+            process,
+            "sample",
+            1_000,
+            1,
+            "localhost",
+            3,
+            disconnected -> {},
+            () -> false);
     return new AttachedProcesses.Place(process, attached);
   }
 

@@ -55,6 +55,25 @@ public class ZeppelinProcessTest {
     assertEquals(Probe.Outcome.SILENT, process.probe());
   }
 
+  @Test(timeout = 60_000)
+  public void theStopOfAProcessOnASilentNodeReturns() {
+    ExecRemoteInterpreterProcess distant = mock(ExecRemoteInterpreterProcess.class);
+    when(distant.getHost()).thenReturn("[unknown");
+    CompletableFuture<Void> disconnected = new CompletableFuture<>();
+    doAnswer(call -> disconnected.join()).when(distant).stop();
+
+    new ZeppelinProcess(
+            "spark",
+            distant,
+            Optional.empty(),
+            false,
+            PropertyDiffs.none(),
+            ended -> disconnected.complete(null))
+        .stop();
+
+    assertTrue(disconnected.isDone());
+  }
+
   private static final class Exit extends CompletableFuture<ProcessHandle> {
     private final boolean byItself;
 

@@ -21,7 +21,7 @@ public class ZeppelinRunTest {
   /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
   @Test
   public void aConfParagraphThatWasSavedAsRunningCanBeSentAgain() {
-    SendMarks marks = new SendMarks(null, null);
+    SendMarks marks = new SendMarks(null, null, null);
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
     when(runs.newMarks()).thenReturn(marks);
     Note note = mock(Note.class);
