@@ -71,7 +71,7 @@ serviceMonitor:
   labels: {}
 
 # Without the launcher, the memory must also suffice for the interpreter processes. Warm
-# processes may take a quarter of the memory limit, or of the node's memory if there is no limit.
+# processes may take a quarter of the memory limit. Without limits.memory, it equals the request.
 resources:
   requests:
     cpu: "1"

@@ -100,7 +100,11 @@ spec:
                   - /etc/zeppelin-cluster/pre-stop.sh
                   - /tmp/zeppelin-cluster-drain
                   - {{ if .Values.launcher.enabled }}stay{{ else }}restart{{ end }}
-          resources: {{ toJson .Values.resources }}
+          {{- $resources := deepCopy (.Values.resources | default dict) }}
+          {{- with ($resources.requests).memory }}
+          {{- $resources = merge $resources (dict "limits" (dict "memory" .)) }}
+          {{- end }}
+          resources: {{ toJson $resources }}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

@@ -43,7 +43,7 @@ struct ProcessLiveness {
 
 /** An interpreter process, as its manager sees it. */
 struct ProcessDetails {
-  /** Thousandths of a core, on average since the last report. Absent if unknown. */
+  /** Thousandths of a core, on average over some seconds. Absent if unknown. */
   1: optional i64 cpuUsed,
   /** Bytes. Absent if unknown. */
   2: optional i64 memoryUsed,
@@ -58,7 +58,20 @@ struct ProcessDetails {
   /** True if it has variables, but may be stopped for a start that waits for memory. */
   32: optional bool evictable,
   /** The work in the background for which the drain of its manager waits. */
-  40: optional string awaitedWork
+  40: optional string awaitedWork,
+  /** Id of the member on whose machine it runs, if that is not the manager's. It may be offline. */
+  33: optional string machine
+}
+
+/** An interpreter process with its children, as the server of its machine measures it. */
+struct ProcessMeasurement {
+  1: required i64 epoch,
+  /** Thousandths of a core. Absent if unknown. */
+  2: optional i64 cpuUsed,
+  /** Bytes. Absent if unknown. */
+  3: optional i64 memoryUsed,
+  /** True if it computes, so that it is not idle. */
+  4: optional bool busy
 }
 
 /** An open note, as its owner sees it. */
@@ -97,7 +110,9 @@ struct ServerDetails {
   4: optional map<string, NoteDetails> notes,
   /** Since the start of the server: warm processes that it has requested, and first uses of any. */
   30: optional i64 warmStarts,
-  31: optional i64 warmUses
+  31: optional i64 warmUses,
+  /** By interpreter group, the processes on the server's machine, whichever server manages them. */
+  32: optional map<string, ProcessMeasurement> measured
 }
 
 struct Heartbeat {
@@ -147,7 +162,11 @@ struct ServerLoad {
   9: optional ServerDetails details,
   10: optional list<WaitingStart> waiting,
   /** Thousandths of the CPU capacity in the last 10 minutes, one for each 15 s, oldest first. */
-  11: optional list<i16> cpuSamples
+  11: optional list<i16> cpuSamples,
+  /** With `processCount`: the number of processes on its machine, whichever server manages them. */
+  12: optional i32 machineProcessCount,
+  /** The interpreter groups of those that a server on another machine manages. */
+  13: optional list<string> guests
 }
 
 struct ClusterLoads {

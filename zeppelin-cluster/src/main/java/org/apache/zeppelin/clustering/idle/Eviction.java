@@ -22,19 +22,22 @@ final class Eviction {
   static final class Holder {
     final Entry entry;
     private final ProcessEntry process;
+    private final String machine;
     final boolean warm;
     private final ProcessDetails details;
     private final long expectedBytes;
 
     /**
+     * @param machine id of the server whose load includes it
      * @param warm true if it is warm and unused
-     * @param details as its manager last reported them
+     * @param details as last reported
      * @param expectedBytes what it counts at least
      */
-    Holder(Entry entry, boolean warm, ProcessDetails details, long expectedBytes) {
+    Holder(Entry entry, String machine, boolean warm, ProcessDetails details, long expectedBytes) {
       this.expectedBytes = expectedBytes;
       this.entry = entry;
       this.process = entry.getValue().getProcess();
+      this.machine = machine;
       this.warm = warm;
       this.details = details;
     }
@@ -113,7 +116,7 @@ final class Eviction {
     }
     return inTheWay(shortages)
         .filter(h -> stopping == 0 && h.is(ProcessState.RUNNING) && h.details.isEvictable())
-        .filter(h -> shortages.get(h.process.getManager()).isOfMemory())
+        .filter(h -> shortages.get(h.machine).isOfMemory())
         // Nobody loses variables for a start that the budget refuses anyway.
         .filter(
             h -> bytesOfUser(other -> !other.details.isEvictable() && !other.warm) <= allowedBytes)
@@ -134,16 +137,13 @@ final class Eviction {
     List<Holder> rest = new ArrayList<>(others);
     rest.set(
         rest.indexOf(working),
-        new Holder(working.entry, false, working.details, working.expectedBytes));
+        new Holder(working.entry, working.machine, false, working.details, working.expectedBytes));
     return new Eviction(this, rest).victim(shortages, works);
   }
 
   private Stream<Holder> inTheWay(Map<String, Shortage> shortages) {
     return others.stream()
-        .filter(h -> shortages.containsKey(h.process.getManager()))
-        .filter(
-            h ->
-                !shortages.get(h.process.getManager()).isOfUser()
-                    || h.process.getUserName().equals(user));
+        .filter(h -> shortages.containsKey(h.machine))
+        .filter(h -> !shortages.get(h.machine).isOfUser() || h.process.getUserName().equals(user));
   }
 }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.idle;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +19,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
+import org.apache.zeppelin.clustering.servers.MachineReports;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
-import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
@@ -142,26 +140,23 @@ public final class Evictions implements Room {
   }
 
   private Eviction eviction(GroupRequest request) {
-    Map<String, Map<String, ProcessDetails>> reported = new HashMap<>();
-    for (ServerLoad load : servers.loads().getServers()) {
-      if (load.isSetDetails() && load.getDetails().isSetProcesses()) {
-        reported.put(load.getServer(), load.getDetails().getProcesses());
-      }
-    }
+    MachineReports reports = new MachineReports(servers.loads().getServers());
     MetadataView view = metadata.local();
     List<Eviction.Holder> all = new ArrayList<>();
     for (Entry entry : view.list(Keys.PROCESS_PREFIX)) {
       ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details =
-          reported
-              .getOrDefault(process.getManager(), Map.of())
-              .getOrDefault(process.getInterpreterGroupId(), new ProcessDetails());
       PropertyDiff conf =
           process.isSetProperties()
               ? process.getProperties()
               : pending(process.getInterpreterGroupId());
       long bytes = expected(process.getSettingId(), conf);
-      all.add(new Eviction.Holder(entry, WarmProcesses.isUnused(view, entry), details, bytes));
+      all.add(
+          new Eviction.Holder(
+              entry,
+              reports.countsFor(entry),
+              WarmProcesses.isUnused(view, entry),
+              reports.details(entry),
+              bytes));
     }
     return new Eviction(request.interpreterGroupId(), request.userName(), all, allowed(request));
   }

@@ -308,7 +308,10 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private boolean isQuiet(Watched it) {
     it.clock.asked(now());
     boolean works =
-        it.warm ? warmWorks(it.process()) : local.backgroundWork(it.process(), true).isPresent();
+        it.warm
+            ? warmWorks(it.process())
+            : cluster.machine().isBusy(it.ref)
+                || local.backgroundWork(it.process(), true).isPresent();
     if (works) {
       it.clock.used(now());
     }
@@ -348,7 +351,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     boolean stops =
         it.warm
             ? isQuiet(it) && cluster.warm().endIfUnused(it.ref, why)
-            : own.stopIfUnused(it.ref, StopCause.IDLE, why, it.clock.uses()).join();
+            : !cluster.machine().isBusy(it.ref)
+                && own.stopIfUnused(it.ref, StopCause.IDLE, why, it.clock.uses()).join();
     if (stops) {
       watched.remove(it.ref);
       metrics.stopped(it.warm ? IdleMetrics.Kind.WARM : IdleMetrics.Kind.IDLE, evicted);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
@@ -46,14 +47,21 @@ final class Candidates {
   /** All servers that were not tried yet, with the load that they last reported to the leader. */
   List<Candidate> present(GroupRequest request, Set<String> tried) {
     ClusterView now = servers.view();
+    // The metadata counts by manager. These processes count for another server, or for none.
+    Map<String, String> machines = new HashMap<>();
+    now.servers()
+        .forEach(server -> server.guests().forEach(group -> machines.put(group, server.id())));
     // The claim for this start does not count as a process.
-    Optional<ProcessEntry> own =
-        now.metadata()
-            .get(ProcessCommands.key(request.interpreterGroupId()))
-            .map(entry -> entry.getValue().getProcess());
+    machines.put(request.interpreterGroupId(), "");
+    Map<ProcessEntry, String> moved = new HashMap<>();
+    machines.forEach(
+        (group, machine) ->
+            now.metadata()
+                .get(ProcessCommands.key(group))
+                .ifPresent(entry -> moved.put(entry.getValue().getProcess(), machine)));
     return now.servers().stream()
         .filter(server -> !tried.contains(server.id()))
-        .map(server -> candidate(server, now.metadata(), request, own))
+        .map(server -> candidate(server, now.metadata(), request, moved))
         .collect(Collectors.toList());
   }
 
@@ -62,13 +70,18 @@ final class Candidates {
   }
 
   private static Candidate candidate(
-      ServerView server, MetadataView now, GroupRequest request, Optional<ProcessEntry> own) {
+      ServerView server, MetadataView now, GroupRequest request, Map<ProcessEntry, String> moved) {
     String user = request.userName();
-    Optional<ProcessEntry> here = own.filter(claim -> claim.getManager().equals(server.id()));
-    int managed = now.processes(server.id()) - (here.isPresent() ? 1 : 0);
-    int ofUser =
-        now.processes(server.id(), user)
-            - (here.filter(claim -> claim.getUserName().equals(user)).isPresent() ? 1 : 0);
+    int all = now.processes(server.id());
+    int ofUser = now.processes(server.id(), user);
+    for (Map.Entry<ProcessEntry, String> move : moved.entrySet()) {
+      ProcessEntry process = move.getKey();
+      int change =
+          (move.getValue().equals(server.id()) ? 1 : 0)
+              - (process.getManager().equals(server.id()) ? 1 : 0);
+      all += change;
+      ofUser += process.getUserName().equals(user) ? change : 0;
+    }
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
     // A real start does not wait for a warm-up, which has begun below the threshold.
     long cpu =
@@ -78,7 +91,7 @@ final class Candidates {
     return new Candidate(
         server,
         new Load(load.getCpuCapacity(), cpu, load.getMemoryCapacity(), load.getMemoryUsed()),
-        managed,
+        all,
         ofUser,
         notReady(load, request.settingId()));
   }

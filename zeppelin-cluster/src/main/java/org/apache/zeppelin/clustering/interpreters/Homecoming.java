@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -109,7 +110,7 @@ final class Homecoming {
     if (process.isEmpty()) {
       return true;
     }
-    if (Machine.same(host(process.get().manager()), host(servers.id()))) {
+    if (Machine.same(Membership.host(process.get().manager()), Membership.host(servers.id()))) {
       // Until then, the leader can still take it.
       return view.session(process.get().managerSession()).isPresent();
     }
@@ -127,9 +128,5 @@ final class Homecoming {
       LOGGER.debug("Process not taken back yet process={}: {}", ref, e.getMessage());
       return false;
     }
-  }
-
-  private static String host(String server) {
-    return server.substring(0, server.lastIndexOf(':'));
   }
 }

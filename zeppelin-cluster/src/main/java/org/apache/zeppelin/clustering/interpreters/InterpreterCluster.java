@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -46,6 +47,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final Supervisor supervisor;
   private final ProcessStarts starts;
   private final Homecoming homecoming;
+  private final MachineWatch machine;
   private final OlderProcesses older;
   private final ProcessImport imports;
   private final ServerChoice choice;
@@ -135,6 +137,18 @@ public final class InterpreterCluster implements AutoCloseable {
     this.control =
         new ProcessControl(metadata, servers, peers, conf, use, supervisor, runs, settings, local);
     this.homecoming = new Homecoming(metadata, servers, local, control);
+    this.machine =
+        new MachineWatch(
+            metadata,
+            servers,
+            local,
+            runs.warm(),
+            launcher::isStarting,
+            this::killing,
+            settings.closeTimeoutMillis(),
+            executor,
+            nanoTicker);
+    servers.details().add(machine::addTo);
     this.events = new EventRelay(peers, id, callMillis);
 
     // Calls, changes and checks to which this server reacts.
@@ -162,6 +176,7 @@ public final class InterpreterCluster implements AutoCloseable {
           }
         });
     DaemonThreads.repeat(timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    machine.start();
   }
 
   private void tick() {
@@ -169,6 +184,18 @@ public final class InterpreterCluster implements AutoCloseable {
     starts.deleteUnusedClaims();
     warm().deleteVoid();
     DaemonThreads.offer(executor, homecoming::check);
+  }
+
+  /** At this server, the reason arrives before the exit does. Does not block. */
+  private void killing(RunningProcess process, String reason) {
+    if (!supervisor.beginStop(process.ref(), StopCause.LOST, reason)) {
+      DaemonThreads.offer(executor, () -> control.lost(process, reason));
+    }
+  }
+
+  /** The processes on this machine. */
+  public MachineWatch machine() {
+    return machine;
   }
 
   /** Handles the calls of other servers. */
@@ -355,6 +382,7 @@ public final class InterpreterCluster implements AutoCloseable {
   public void close() {
     events.close();
     timer.shutdownNow();
+    machine.close();
     if (registered != null) {
       registered.close();
       removals.close();

@@ -23,6 +23,9 @@ final class OrphanDecision {
   /** How many checks in a row have not found each process in the metadata. */
   private Map<LaunchedProcess, Long> suspects = Map.of();
 
+  /** The address that each process had in its entry. Another machine can have the same pid. */
+  private final Map<LaunchedProcess, String> addresses = new HashMap<>();
+
   /**
    * @param serverId id of this server
    * @param closeChecks further checks for a process whose interpreters another server is closing
@@ -65,11 +68,46 @@ final class OrphanDecision {
     suspects = Map.of();
   }
 
-  private static boolean names(ProcessEntry entry, LaunchedProcess process) {
+  /**
+   * Returns the processes whose group has a successor. One check proves that, if the entries were
+   * read after the processes. The parameters are those of {@link #look}.
+   */
+  List<LaunchedProcess> replaced(
+      Collection<LaunchedProcess> seen,
+      Map<String, ProcessEntry> entries,
+      Predicate<String> startingHere) {
+    addresses.keySet().retainAll(seen);
+    List<LaunchedProcess> replaced = new ArrayList<>();
+    for (LaunchedProcess process : seen) {
+      String group = process.interpreterGroupId();
+      ProcessEntry entry = entries.get(group);
+      if (names(entry, process)) {
+        if (entry.getPid() != 0) {
+          addresses.put(process, address(entry));
+        }
+      } else if (entry != null && !startingHere.test(group)) {
+        // A claim can be that of this process. A new child has its parent's command line for a
+        // moment.
+        boolean elsewhere =
+            entry.isSetHost() && !seen.contains(new LaunchedProcess(entry.getPid(), group));
+        if (elsewhere || addresses.containsKey(process)) {
+          replaced.add(process);
+        }
+      }
+    }
+    return replaced;
+  }
+
+  private boolean names(ProcessEntry entry, LaunchedProcess process) {
     // The pid is 0 if it could not be determined.
     return entry != null
         && entry.isSetHost()
-        && (entry.getPid() == process.pid() || entry.getPid() == 0);
+        && (entry.getPid() == process.pid() || entry.getPid() == 0)
+        && addresses.getOrDefault(process, address(entry)).equals(address(entry));
+  }
+
+  private static String address(ProcessEntry entry) {
+    return entry.getHost() + ":" + entry.getPort();
   }
 
   /**

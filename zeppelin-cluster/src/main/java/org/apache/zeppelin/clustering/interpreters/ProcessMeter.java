@@ -2,50 +2,59 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads how much CPU time and memory processes of this machine use, each with its descendants, such
- * as the Python process of an interpreter.
+ * as the Python process of an interpreter. Memory includes swap, but no mapped files, which the
+ * kernel can free.
  */
-final class ProcessMeter {
+public final class ProcessMeter {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessMeter.class);
-  private static final String RESIDENT = "VmRSS:";
   private static final long KIBIBYTE = 1024;
+  private static final long TICK_NANOS = 10_000_000;
+
+  // Positions in /proc/PID/stat after the name.
+  private static final int FLAGS = 6;
+  private static final int USER_TICKS_OF_ENDED_CHILDREN = 13;
+  private static final int SYSTEM_TICKS_OF_ENDED_CHILDREN = 14;
+
+  /** The flag of a process that was forked and has not executed another program. */
+  private static final long FORKED = 0x40;
 
   /** CPU time since the start and present memory. Immutable. */
-  static final class Use {
+  public static final class Use {
     final long cpuNanos;
-    final OptionalLong memoryBytes;
 
-    Use(long cpuNanos, OptionalLong memoryBytes) {
+    /** 0 if unknown. */
+    final long memoryBytes;
+
+    Use(long cpuNanos, long memoryBytes) {
       this.cpuNanos = cpuNanos;
       this.memoryBytes = memoryBytes;
     }
 
     private Use plus(Use other) {
-      return new Use(
-          cpuNanos + other.cpuNanos,
-          memoryBytes.isPresent() && other.memoryBytes.isPresent()
-              ? OptionalLong.of(memoryBytes.getAsLong() + other.memoryBytes.getAsLong())
-              : OptionalLong.empty());
+      return new Use(cpuNanos + other.cpuNanos, memoryBytes + other.memoryBytes);
     }
   }
 
+  private ProcessMeter() {}
+
   /** Returns the use of each process that runs. */
-  Map<Long, Use> read(Collection<Long> pids) {
+  public static Map<Long, Use> read(Collection<Long> pids) {
     if (pids.isEmpty()) {
       return Map.of();
     }
@@ -54,13 +63,23 @@ final class ProcessMeter {
         .forEach(
             process ->
                 parents.put(process.pid(), process.parent().map(ProcessHandle::pid).orElse(0L)));
+    Map<Long, String> stats = new HashMap<>();
+    Set<Long> sharing = new HashSet<>();
+    parents.forEach(
+        (pid, parent) -> {
+          if (root(pid, pids, parents) != 0) {
+            stats.put(pid, String.join(" ", lines(pid, "stat")));
+            if (isForked(stats.get(pid))) {
+              sharing.addAll(List.of(pid, parent));
+            }
+          }
+        });
     Map<Long, Use> uses = new HashMap<>();
-    for (long pid : parents.keySet()) {
-      long root = root(pid, pids, parents);
-      if (root != 0) {
-        use(pid).ifPresent(use -> uses.merge(root, use, Use::plus));
-      }
-    }
+    stats.forEach(
+        (pid, stat) ->
+            cpuNanos(pid, stat)
+                .map(cpu -> new Use(cpu, memory(pid, sharing.contains(pid), isForked(stat))))
+                .ifPresent(use -> uses.merge(root(pid, pids, parents), use, Use::plus)));
     return uses;
   }
 
@@ -77,28 +96,50 @@ final class ProcessMeter {
     return 0;
   }
 
-  private static Optional<Use> use(long pid) {
+  private static Optional<Long> cpuNanos(long pid, String stat) {
+    long ticks =
+        field(stat, USER_TICKS_OF_ENDED_CHILDREN) + field(stat, SYSTEM_TICKS_OF_ENDED_CHILDREN);
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
-        .map(Duration::toNanos)
-        .map(cpu -> new Use(cpu, memory(Path.of("/proc", Long.toString(pid), "status"))));
+        .map(own -> own.toNanos() + ticks * TICK_NANOS);
   }
 
-  private static OptionalLong memory(Path status) {
-    try {
-      return resident(Files.readAllLines(status));
-    } catch (IOException e) {
-      LOGGER.debug("Memory of a process not read file={}", status, e);
-      return OptionalLong.empty();
+  /** Forked workers share pages with their parent. Only the slower file counts them once. */
+  private static long memory(long pid, boolean shares, boolean forked) {
+    List<String> shared = shares ? lines(pid, "smaps_rollup") : List.of();
+    if (!shared.isEmpty()) {
+      return bytes(shared, "Pss:") - bytes(shared, "Pss_File:") + bytes(shared, "SwapPss:");
     }
+    // That file is not readable for a process of another user. Too high a sum could end the
+    // process.
+    List<String> status = forked ? List.of() : lines(pid, "status");
+    return bytes(status, "VmRSS:") - bytes(status, "RssFile:") + bytes(status, "VmSwap:");
   }
 
-  /** Reads the resident memory from the lines of a status file of Linux. */
-  static OptionalLong resident(List<String> status) {
-    List<String> found =
-        status.stream().filter(line -> line.startsWith(RESIDENT)).collect(Collectors.toList());
-    return found.isEmpty()
-        ? OptionalLong.empty()
-        : OptionalLong.of(Long.parseLong(found.get(0).replaceAll("\\D", "")) * KIBIBYTE);
+  private static boolean isForked(String stat) {
+    return (field(stat, FLAGS) & FORKED) != 0;
+  }
+
+  private static long field(String stat, int position) {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", -1);
+    return position < fields.length ? Long.parseLong(fields[position]) : 0;
+  }
+
+  /** Reads a line such as "VmRSS: 2000 kB"; 0 if there is none. */
+  static long bytes(List<String> lines, String name) {
+    return lines.stream()
+        .filter(line -> line.startsWith(name))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBIBYTE)
+        .sum();
+  }
+
+  private static List<String> lines(long pid, String file) {
+    try {
+      return Files.readAllLines(
+          Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      LOGGER.debug("Process not measured pid={} file={}", pid, file, e);
+      return List.of();
+    }
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Reads how much memory a new process can get, on Linux. This includes the page cache, which the
  * kernel can free. By free memory alone, every server would look full after some hours.
  */
-final class AvailableMemory {
+public final class AvailableMemory {
 
   private static final long BYTES_PER_KB = 1024;
 
@@ -24,7 +24,7 @@ final class AvailableMemory {
   /**
    * @param root the directory that contains {@code proc} and {@code sys}
    */
-  AvailableMemory(Path root) {
+  public AvailableMemory(Path root) {
     this.memInfo = root.resolve("proc/meminfo");
     this.groups = List.copyOf(ControlGroups.of(root, "memory").values());
   }
@@ -34,7 +34,7 @@ final class AvailableMemory {
    *
    * @param totalBytes total memory according to the JVM, which does not find every limit
    */
-  long capacity(long totalBytes) {
+  public long capacity(long totalBytes) {
     return groups.stream().flatMap(group -> limit(group).stream()).reduce(totalBytes, Math::min);
   }
 
@@ -58,6 +58,32 @@ final class AvailableMemory {
         .flatMap(Optional::stream)
         .min(Long::compare)
         .map(bytes -> Math.min(bytes, machine.orElse(bytes)));
+  }
+
+  /** Like {@link #bytes}, with usable swap: what is left until the kernel kills a process. */
+  public Optional<Long> withSwap(long totalBytes) {
+    long free = number(memInfo, "SwapFree:").orElse(0L) * BYTES_PER_KB;
+    long swap =
+        free == 0
+            ? 0
+            : groups.stream().flatMap(group -> swapLeft(group).stream()).reduce(free, Math::min);
+    return bytes(totalBytes).map(bytes -> bytes + Math.max(0, swap));
+  }
+
+  private static Optional<Long> swapLeft(Path group) {
+    Optional<Long> limit = number(group.resolve("memory.limit_in_bytes"), 0);
+    if (limit.isEmpty()) {
+      return number(group.resolve("memory.swap.max"), 0)
+          .map(most -> most - number(group.resolve("memory.swap.current"), 0).orElse(0L));
+    }
+    if (number(group.resolve("memory.swappiness"), 0).equals(Optional.of(0L))) {
+      return Optional.of(0L);
+    }
+    // Version 1 limits the sum of memory and swap.
+    return number(group.resolve("memory.memsw.limit_in_bytes"), 0)
+        .map(
+            sum ->
+                sum - limit.get() - number(group.resolve("memory.stat"), "total_swap").orElse(0L));
   }
 
   private static Optional<Long> limit(Path group) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
+import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /** Last reported load of each server. The leader keeps it in memory only. */
@@ -89,13 +92,29 @@ final class LoadBoard {
   }
 
   private static List<ServerLoad> counts(Collection<ServerLoad> full) {
-    return full.stream()
-        .map(
-            load ->
-                new ServerLoad(load.getServer(), load.getHeardMillis(), load.getLoad(), List.of())
-                    .setProcessCount(load.getProcessesSize())
-                    .setRunCount(runs(load)))
-        .collect(Collectors.toList());
+    Map<String, ServerLoad> counts = new LinkedHashMap<>();
+    for (ServerLoad load : full) {
+      counts.put(
+          load.getServer(),
+          new ServerLoad(load.getServer(), load.getHeardMillis(), load.getLoad(), List.of())
+              .setProcessCount(load.getProcessesSize())
+              .setMachineProcessCount(0)
+              .setRunCount(runs(load)));
+    }
+    MachineReports reports = new MachineReports(full);
+    for (ServerLoad load : full) {
+      String manager = load.getServer();
+      for (ProcessLiveness process : load.getProcesses()) {
+        String group = process.getInterpreterGroupId();
+        ServerLoad machine =
+            counts.get(reports.measurer(group, process.getEpoch(), manager).orElse(manager));
+        machine.setMachineProcessCount(machine.getMachineProcessCount() + 1);
+        if (!machine.getServer().equals(manager)) {
+          machine.addToGuests(group);
+        }
+      }
+    }
+    return new ArrayList<>(counts.values());
   }
 
   /** Returns full loads in the form of {@link #counts()}. */

@@ -86,6 +86,19 @@ public final class ServerView {
     return heard.map(ServerLoad::getProcessCount).orElse(0);
   }
 
+  /** Number of live interpreter processes on the server's machine. See {@link MachineReports}. */
+  public int machineProcesses() {
+    return heard
+        .filter(ServerLoad::isSetMachineProcessCount)
+        .map(ServerLoad::getMachineProcessCount)
+        .orElseGet(this::processes);
+  }
+
+  /** The groups of the processes on its machine that a server on another machine manages. */
+  public List<String> guests() {
+    return heard.map(ServerLoad::getGuests).orElse(List.of());
+  }
+
   /** Number of paragraphs that the server is running, in any process. */
   public int runs() {
     return heard.map(ServerLoad::getRunCount).orElse(0);

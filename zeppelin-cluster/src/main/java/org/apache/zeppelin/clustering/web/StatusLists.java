@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.MachineReports;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.wire.NoteDetails;
@@ -44,10 +44,11 @@ final class StatusLists {
 
   /** Fields that name servers and machines. */
   private static final List<String> ADDRESSES =
-      List.of("server", "host", "port", "pid", "attached");
+      List.of("server", "machine", "host", "port", "pid", "attached");
 
   private final ClusterStatus status;
   private final Viewer viewer;
+  private final MachineReports reports;
 
   /**
    * @param viewer selects the processes and notes that the user may see
@@ -55,6 +56,7 @@ final class StatusLists {
   StatusLists(ClusterStatus status, Viewer viewer) {
     this.status = status;
     this.viewer = viewer;
+    this.reports = new MachineReports(status.loads());
   }
 
   /**
@@ -77,6 +79,7 @@ final class StatusLists {
       if (!server.release().isEmpty()) {
         json.addProperty("release", server.release());
       }
+      json.addProperty("machineProcesses", server.machineProcesses());
       json.addProperty("noteCount", work.notes(server.id()));
       status.loads().stream()
           .filter(load -> load.getServer().equals(server.id()))
@@ -122,12 +125,13 @@ final class StatusLists {
 
   private JsonObject json(Entry entry, ProcessEntry process) {
     JsonObject json = GSON.toJsonTree(new ProcessJson(entry, status.loads())).getAsJsonObject();
+    reports.machine(entry).ifPresent(server -> json.addProperty("machine", server));
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
-    ProcessDetails details = details(process);
+    ProcessDetails details = reports.details(entry);
     // The note that started the process is known before its manager reports.
     Set<String> notes = new LinkedHashSet<>();
     if (details.isSetNoteIds()) {
@@ -168,7 +172,7 @@ final class StatusLists {
     List<ProcessDetails> idle = new ArrayList<>();
     for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
       ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details = details(process);
+      ProcessDetails details = reports.details(entry);
       if (WarmProcesses.isUnused(status.metadata(), entry)) {
         warm.add(details);
       } else if (isIdle(process, details)) {
@@ -188,16 +192,6 @@ final class StatusLists {
     json.addProperty("warmStarts", servers.stream().mapToLong(ServerDetails::getWarmStarts).sum());
     json.addProperty("warmUses", servers.stream().mapToLong(ServerDetails::getWarmUses).sum());
     return json;
-  }
-
-  private ProcessDetails details(ProcessEntry process) {
-    return status.loads().stream()
-        .filter(load -> load.getServer().equals(process.getManager()))
-        .filter(load -> load.isSetDetails() && load.getDetails().isSetProcesses())
-        .map(load -> load.getDetails().getProcesses().get(process.getInterpreterGroupId()))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElseGet(ProcessDetails::new);
   }
 
   private int runs(String interpreterGroupId) {

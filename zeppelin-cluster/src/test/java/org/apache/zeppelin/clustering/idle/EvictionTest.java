@@ -28,10 +28,10 @@ public class EvictionTest {
 
   private ProcessDetails add(
       String group, String user, String server, ProcessState state, boolean warm) {
-    ProcessEntry process = new ProcessEntry(group, "s", "s", user, "", state, server, "session");
+    ProcessEntry process = new ProcessEntry(group, "s", "s", user, "", state, "manager", "session");
     ProcessDetails details = new ProcessDetails();
     Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
-    all.add(new Eviction.Holder(entry, warm, details, 100));
+    all.add(new Eviction.Holder(entry, server, warm, details, 100));
     return details;
   }
 

@@ -16,11 +16,13 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -100,5 +102,18 @@ public class CandidatesTest {
   @Test
   public void serversThatWereTriedAreLeftOut() {
     assertEquals(List.of("b 1 0"), counts("a"));
+  }
+
+  @Test
+  public void aProcessCountsForItsMachine() {
+    ProcessEntry moved =
+        new ProcessEntry("moved", "s", "s", "ann", "note", ProcessState.RUNNING, "a", "session");
+    when(metadata.get(ProcessCommands.key("moved")))
+        .thenReturn(Optional.of(new Entry().setValue(EntryValue.process(moved))));
+    ServerLoad load = new ServerLoad().setGuests(List.of("moved"));
+    ServerView machine = ServerView.present(new ServerEntry().setId("b"), Optional.of(load), false);
+    ClusterView view = servers.view();
+    when(view.servers()).thenReturn(List.of(ServerView.offline("a", true), machine));
+    assertEquals(List.of("a 2 1", "b 2 1"), counts());
   }
 }

@@ -108,4 +108,27 @@ public class OrphanDecisionTest {
     assertEquals(List.of(), look());
     assertEquals(List.of(MINE), look());
   }
+
+  private List<LaunchedProcess> replaced() {
+    return orphans.replaced(List.of(MINE), entries, group -> false);
+  }
+
+  @Test
+  public void oneCheckFindsAProcessWithASuccessor() {
+    assertEquals(List.of(), replaced());
+    entries.put("g", starting());
+    assertEquals("may be its own claim", List.of(), replaced());
+    running(8);
+    assertEquals(List.of(MINE), replaced());
+  }
+
+  @Test
+  public void aSuccessorCanBeAClaimOrHaveTheSamePidOnAnotherMachine() {
+    running(7);
+    assertEquals(List.of(), replaced());
+    entries.get("g").setHost("other");
+    assertEquals(List.of(MINE), replaced());
+    entries.put("g", starting());
+    assertEquals(List.of(MINE), replaced());
+  }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
 import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
+import org.apache.zeppelin.clustering.servers.wire.ProcessMeasurement;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.servers.wire.WaitingStart;
@@ -55,5 +57,21 @@ public class LoadBoardTest {
   public void anUnknownReportMustBeSentAgain() {
     assertFalse(board.put(heartbeat(), 1));
     assertEquals(List.of(), board.all());
+  }
+
+  @Test
+  public void aProcessCountsWhereItIsMeasuredAndOtherwiseForItsManager() {
+    board.put(
+        full()
+            .setProcesses(List.of(new ProcessLiveness("moved", 5), new ProcessLiveness("new", 9))),
+        1);
+    ServerDetails details =
+        new ServerDetails()
+            .setMeasured(
+                Map.of("moved", new ProcessMeasurement(5), "new", new ProcessMeasurement(6)));
+    board.put(full().setServer("b:1").setDetails(details), 1);
+    assertEquals(2, board.counts().get(0).getProcessCount());
+    assertEquals(1, board.counts().get(0).getMachineProcessCount());
+    assertEquals(List.of("moved"), board.counts().get(1).getGuests());
   }
 }

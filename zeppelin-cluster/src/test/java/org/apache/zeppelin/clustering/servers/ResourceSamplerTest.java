@@ -182,4 +182,12 @@ public class ResourceSamplerTest {
     assertEquals(Optional.empty(), memory(null, null, null).bytes(1000));
     assertEquals(Optional.empty(), memory("nonsense", "x", "y z").bytes(1000));
   }
+
+  @Test
+  public void swapCountsAsFarAsTheGroupMayUseIt() throws IOException {
+    AvailableMemory memory = memory(MEMINFO + "SwapFree: 100 kB\n", "400000\n", "");
+    assertEquals(Optional.of(202_400L), memory.withSwap(500_000));
+    file("sys/fs/cgroup/memory.swap.max", "0\n");
+    assertEquals(Optional.of(100_000L), memory.withSwap(500_000));
+  }
 }

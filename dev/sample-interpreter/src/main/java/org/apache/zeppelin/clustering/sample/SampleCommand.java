@@ -21,6 +21,7 @@ final class SampleCommand {
     BIND("NAME", "VALUE"),
     BINDALL("NAME", "VALUE"),
     BOUND("NAME"),
+    CHILD("COMMAND"),
     CLEAR(),
     CONFIGURATION("NAME"),
     CREDENTIAL("ENTITY"),

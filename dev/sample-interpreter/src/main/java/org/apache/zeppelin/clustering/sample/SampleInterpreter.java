@@ -13,8 +13,10 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.exec.CommandLine;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -28,6 +30,7 @@ import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
 import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
+import org.apache.zeppelin.interpreter.util.ProcessLauncher;
 import org.apache.zeppelin.resource.Resource;
 import org.apache.zeppelin.scheduler.Scheduler;
 import org.apache.zeppelin.scheduler.SchedulerFactory;
@@ -48,6 +51,11 @@ public final class SampleInterpreter extends Interpreter {
   private final String schedulerName = SampleInterpreter.class.getName() + "@" + hashCode();
   private volatile boolean opened;
 
+  /**
+   * The last child process of the session, or null. As with Python, all runs fail after its end.
+   */
+  private volatile ProcessLauncher child;
+
   public SampleInterpreter(Properties properties) {
     super(properties);
   }
@@ -63,6 +71,13 @@ public final class SampleInterpreter extends Interpreter {
 
   @Override
   public void close() {
+    if (hasLostChild()) {
+      // The successor of this interpreter continues with its scheduler.
+      return;
+    }
+    if (child != null) {
+      child.stop();
+    }
     runs.values().forEach(Run::cancel);
     // After a failed open, a thread of the scheduler calls this. It would wait for its own end.
     if (opened) {
@@ -73,13 +88,16 @@ public final class SampleInterpreter extends Interpreter {
   @Override
   public InterpreterResult interpret(String paragraph, InterpreterContext context)
       throws InterpreterException {
+    if (hasLostChild()) {
+      return new InterpreterResult(InterpreterResult.Code.ERROR, "child is abnormally exited");
+    }
     List<SampleCommand> commands;
     try {
       commands = SampleCommand.parse(paragraph);
     } catch (IllegalArgumentException e) {
       return new InterpreterResult(InterpreterResult.Code.ERROR, e.getMessage());
     }
-    Run run = new Run(context, properties);
+    Run run = new Run(context, properties, this::startChild);
     runs.put(context.getParagraphId(), run);
     try {
       for (SampleCommand command : commands) {
@@ -124,14 +142,35 @@ public final class SampleInterpreter extends Interpreter {
     return SchedulerFactory.singleton().createOrGetParallelScheduler(schedulerName, concurrency);
   }
 
+  private boolean hasLostChild() {
+    return child != null && !child.isRunning();
+  }
+
+  /** Starts a shell command, and does not wait for it. */
+  private void startChild(String command) {
+    CommandLine shell = new CommandLine("/bin/sh").addArgument("-c").addArgument(command, false);
+    ProcessLauncher launcher =
+        new ProcessLauncher(shell, System.getenv()) {
+          @Override
+          public void waitForReady(int timeout) {
+            onProcessRunning();
+          }
+        };
+    launcher.launch();
+    launcher.waitForReady(0);
+    child = launcher;
+  }
+
   /** A running paragraph. */
   private static final class Run {
     private final InterpreterContext context;
     private final Properties properties;
+    private final Consumer<String> children;
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private volatile int progress;
 
-    private Run(InterpreterContext context, Properties properties) {
+    private Run(InterpreterContext context, Properties properties, Consumer<String> children) {
+      this.children = children;
       this.context = context;
       this.properties = properties;
     }
@@ -159,6 +198,9 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case BOUND:
           return print(bound(command.text(0)));
+        case CHILD:
+          children.accept(command.text(0));
+          return true;
         case CLEAR:
           context.out.clear();
           return true;

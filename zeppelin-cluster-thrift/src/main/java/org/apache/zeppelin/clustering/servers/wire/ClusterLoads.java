@@ -434,14 +434,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
             case 2: // SERVERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list122 = iprot.readListBegin();
-                  struct.servers = new java.util.ArrayList<ServerLoad>(_list122.size);
-                  @org.apache.thrift.annotation.Nullable ServerLoad _elem123;
-                  for (int _i124 = 0; _i124 < _list122.size; ++_i124)
+                  org.apache.thrift.protocol.TList _list140 = iprot.readListBegin();
+                  struct.servers = new java.util.ArrayList<ServerLoad>(_list140.size);
+                  @org.apache.thrift.annotation.Nullable ServerLoad _elem141;
+                  for (int _i142 = 0; _i142 < _list140.size; ++_i142)
                   {
-                    _elem123 = new ServerLoad();
-                    _elem123.read(iprot);
-                    struct.servers.add(_elem123);
+                    _elem141 = new ServerLoad();
+                    _elem141.read(iprot);
+                    struct.servers.add(_elem141);
                   }
                   iprot.readListEnd();
                 }
@@ -478,9 +478,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         oprot.writeFieldBegin(SERVERS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.servers.size()));
-          for (ServerLoad _iter125 : struct.servers)
+          for (ServerLoad _iter143 : struct.servers)
           {
-            _iter125.write(oprot);
+            _iter143.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -507,9 +507,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       oprot.writeString(struct.leader);
       {
         oprot.writeI32(struct.servers.size());
-        for (ServerLoad _iter126 : struct.servers)
+        for (ServerLoad _iter144 : struct.servers)
         {
-          _iter126.write(oprot);
+          _iter144.write(oprot);
         }
       }
     }
@@ -522,14 +522,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         struct.leader = iprot.readString();
         struct.setLeaderIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list127 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.servers = new java.util.ArrayList<ServerLoad>(_list127.size);
-          @org.apache.thrift.annotation.Nullable ServerLoad _elem128;
-          for (int _i129 = 0; _i129 < _list127.size; ++_i129)
+          org.apache.thrift.protocol.TList _list145 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.servers = new java.util.ArrayList<ServerLoad>(_list145.size);
+          @org.apache.thrift.annotation.Nullable ServerLoad _elem146;
+          for (int _i147 = 0; _i147 < _list145.size; ++_i147)
           {
-            _elem128 = new ServerLoad();
-            _elem128.read(iprot);
-            struct.servers.add(_elem128);
+            _elem146 = new ServerLoad();
+            _elem146.read(iprot);
+            struct.servers.add(_elem146);
           }
         }
         struct.setServersIsSet(true);

@@ -1233,14 +1233,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 4: // PROCESSES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list46 = iprot.readListBegin();
-                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list46.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem47;
-                  for (int _i48 = 0; _i48 < _list46.size; ++_i48)
+                  org.apache.thrift.protocol.TList _list56 = iprot.readListBegin();
+                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list56.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem57;
+                  for (int _i58 = 0; _i58 < _list56.size; ++_i58)
                   {
-                    _elem47 = new ProcessLiveness();
-                    _elem47.read(iprot);
-                    struct.processes.add(_elem47);
+                    _elem57 = new ProcessLiveness();
+                    _elem57.read(iprot);
+                    struct.processes.add(_elem57);
                   }
                   iprot.readListEnd();
                 }
@@ -1252,14 +1252,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 5: // ATTACHED
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list49 = iprot.readListBegin();
-                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list49.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem50;
-                  for (int _i51 = 0; _i51 < _list49.size; ++_i51)
+                  org.apache.thrift.protocol.TList _list59 = iprot.readListBegin();
+                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list59.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem60;
+                  for (int _i61 = 0; _i61 < _list59.size; ++_i61)
                   {
-                    _elem50 = new ProcessLiveness();
-                    _elem50.read(iprot);
-                    struct.attached.add(_elem50);
+                    _elem60 = new ProcessLiveness();
+                    _elem60.read(iprot);
+                    struct.attached.add(_elem60);
                   }
                   iprot.readListEnd();
                 }
@@ -1271,15 +1271,15 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 6: // RUNS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map52 = iprot.readMapBegin();
-                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map52.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _key53;
-                  int _val54;
-                  for (int _i55 = 0; _i55 < _map52.size; ++_i55)
+                  org.apache.thrift.protocol.TMap _map62 = iprot.readMapBegin();
+                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map62.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key63;
+                  int _val64;
+                  for (int _i65 = 0; _i65 < _map62.size; ++_i65)
                   {
-                    _key53 = iprot.readString();
-                    _val54 = iprot.readI32();
-                    struct.runs.put(_key53, _val54);
+                    _key63 = iprot.readString();
+                    _val64 = iprot.readI32();
+                    struct.runs.put(_key63, _val64);
                   }
                   iprot.readMapEnd();
                 }
@@ -1316,14 +1316,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 10: // WAITING
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list56 = iprot.readListBegin();
-                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list56.size);
-                  @org.apache.thrift.annotation.Nullable WaitingStart _elem57;
-                  for (int _i58 = 0; _i58 < _list56.size; ++_i58)
+                  org.apache.thrift.protocol.TList _list66 = iprot.readListBegin();
+                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list66.size);
+                  @org.apache.thrift.annotation.Nullable WaitingStart _elem67;
+                  for (int _i68 = 0; _i68 < _list66.size; ++_i68)
                   {
-                    _elem57 = new WaitingStart();
-                    _elem57.read(iprot);
-                    struct.waiting.add(_elem57);
+                    _elem67 = new WaitingStart();
+                    _elem67.read(iprot);
+                    struct.waiting.add(_elem67);
                   }
                   iprot.readListEnd();
                 }
@@ -1374,9 +1374,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (ProcessLiveness _iter59 : struct.processes)
+            for (ProcessLiveness _iter69 : struct.processes)
             {
-              _iter59.write(oprot);
+              _iter69.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1388,9 +1388,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter60 : struct.attached)
+            for (ProcessLiveness _iter70 : struct.attached)
             {
-              _iter60.write(oprot);
+              _iter70.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1402,10 +1402,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter61 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter71 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter61.getKey());
-              oprot.writeI32(_iter61.getValue());
+              oprot.writeString(_iter71.getKey());
+              oprot.writeI32(_iter71.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1432,9 +1432,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter62 : struct.waiting)
+            for (WaitingStart _iter72 : struct.waiting)
             {
-              _iter62.write(oprot);
+              _iter72.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1486,28 +1486,28 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (ProcessLiveness _iter63 : struct.processes)
+          for (ProcessLiveness _iter73 : struct.processes)
           {
-            _iter63.write(oprot);
+            _iter73.write(oprot);
           }
         }
       }
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter64 : struct.attached)
+          for (ProcessLiveness _iter74 : struct.attached)
           {
-            _iter64.write(oprot);
+            _iter74.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter65 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter75 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter65.getKey());
-            oprot.writeI32(_iter65.getValue());
+            oprot.writeString(_iter75.getKey());
+            oprot.writeI32(_iter75.getValue());
           }
         }
       }
@@ -1520,9 +1520,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter66 : struct.waiting)
+          for (WaitingStart _iter76 : struct.waiting)
           {
-            _iter66.write(oprot);
+            _iter76.write(oprot);
           }
         }
       }
@@ -1545,43 +1545,43 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         java.util.BitSet incoming = iprot.readBitSet(6);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list67 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.processes = new java.util.ArrayList<ProcessLiveness>(_list67.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem68;
-            for (int _i69 = 0; _i69 < _list67.size; ++_i69)
+            org.apache.thrift.protocol.TList _list77 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.processes = new java.util.ArrayList<ProcessLiveness>(_list77.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem78;
+            for (int _i79 = 0; _i79 < _list77.size; ++_i79)
             {
-              _elem68 = new ProcessLiveness();
-              _elem68.read(iprot);
-              struct.processes.add(_elem68);
+              _elem78 = new ProcessLiveness();
+              _elem78.read(iprot);
+              struct.processes.add(_elem78);
             }
           }
           struct.setProcessesIsSet(true);
         }
         if (incoming.get(1)) {
           {
-            org.apache.thrift.protocol.TList _list70 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list70.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem71;
-            for (int _i72 = 0; _i72 < _list70.size; ++_i72)
+            org.apache.thrift.protocol.TList _list80 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list80.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem81;
+            for (int _i82 = 0; _i82 < _list80.size; ++_i82)
             {
-              _elem71 = new ProcessLiveness();
-              _elem71.read(iprot);
-              struct.attached.add(_elem71);
+              _elem81 = new ProcessLiveness();
+              _elem81.read(iprot);
+              struct.attached.add(_elem81);
             }
           }
           struct.setAttachedIsSet(true);
         }
         if (incoming.get(2)) {
           {
-            org.apache.thrift.protocol.TMap _map73 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map73.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key74;
-            int _val75;
-            for (int _i76 = 0; _i76 < _map73.size; ++_i76)
+            org.apache.thrift.protocol.TMap _map83 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map83.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key84;
+            int _val85;
+            for (int _i86 = 0; _i86 < _map83.size; ++_i86)
             {
-              _key74 = iprot.readString();
-              _val75 = iprot.readI32();
-              struct.runs.put(_key74, _val75);
+              _key84 = iprot.readString();
+              _val85 = iprot.readI32();
+              struct.runs.put(_key84, _val85);
             }
           }
           struct.setRunsIsSet(true);
@@ -1597,14 +1597,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         }
         if (incoming.get(5)) {
           {
-            org.apache.thrift.protocol.TList _list77 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.waiting = new java.util.ArrayList<WaitingStart>(_list77.size);
-            @org.apache.thrift.annotation.Nullable WaitingStart _elem78;
-            for (int _i79 = 0; _i79 < _list77.size; ++_i79)
+            org.apache.thrift.protocol.TList _list87 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.waiting = new java.util.ArrayList<WaitingStart>(_list87.size);
+            @org.apache.thrift.annotation.Nullable WaitingStart _elem88;
+            for (int _i89 = 0; _i89 < _list87.size; ++_i89)
             {
-              _elem78 = new WaitingStart();
-              _elem78.read(iprot);
-              struct.waiting.add(_elem78);
+              _elem88 = new WaitingStart();
+              _elem88.read(iprot);
+              struct.waiting.add(_elem88);
             }
           }
           struct.setWaitingIsSet(true);

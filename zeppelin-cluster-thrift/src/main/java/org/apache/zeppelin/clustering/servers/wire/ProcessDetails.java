@@ -21,6 +21,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final org.apache.thrift.protocol.TField STOP_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("stopMillis", org.apache.thrift.protocol.TType.I64, (short)31);
   private static final org.apache.thrift.protocol.TField EVICTABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("evictable", org.apache.thrift.protocol.TType.BOOL, (short)32);
   private static final org.apache.thrift.protocol.TField AWAITED_WORK_FIELD_DESC = new org.apache.thrift.protocol.TField("awaitedWork", org.apache.thrift.protocol.TType.STRING, (short)40);
+  private static final org.apache.thrift.protocol.TField MACHINE_FIELD_DESC = new org.apache.thrift.protocol.TField("machine", org.apache.thrift.protocol.TType.STRING, (short)33);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ProcessDetailsTupleSchemeFactory();
@@ -33,11 +34,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private long stopMillis; // optional
   private boolean evictable; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String awaitedWork; // optional
+  private @org.apache.thrift.annotation.Nullable java.lang.String machine; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
     /**
-     * Thousandths of a core, on average since the last report. Absent if unknown.
+     * Thousandths of a core, on average over some seconds. Absent if unknown.
      */
     CPU_USED((short)1, "cpuUsed"),
     /**
@@ -67,7 +69,11 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     /**
      * The work in the background for which the drain of its manager waits.
      */
-    AWAITED_WORK((short)40, "awaitedWork");
+    AWAITED_WORK((short)40, "awaitedWork"),
+    /**
+     * Id of the member on whose machine it runs, if that is not the manager's. It may be offline.
+     */
+    MACHINE((short)33, "machine");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -99,6 +105,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           return EVICTABLE;
         case 40: // AWAITED_WORK
           return AWAITED_WORK;
+        case 33: // MACHINE
+          return MACHINE;
         default:
           return null;
       }
@@ -149,7 +157,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final int __STOPMILLIS_ISSET_ID = 4;
   private static final int __EVICTABLE_ISSET_ID = 5;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE,_Fields.AWAITED_WORK};
+  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE,_Fields.AWAITED_WORK,_Fields.MACHINE};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -169,6 +177,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     tmpMap.put(_Fields.EVICTABLE, new org.apache.thrift.meta_data.FieldMetaData("evictable", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     tmpMap.put(_Fields.AWAITED_WORK, new org.apache.thrift.meta_data.FieldMetaData("awaitedWork", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.MACHINE, new org.apache.thrift.meta_data.FieldMetaData("machine", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ProcessDetails.class, metaDataMap);
@@ -195,6 +205,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     if (other.isSetAwaitedWork()) {
       this.awaitedWork = other.awaitedWork;
     }
+    if (other.isSetMachine()) {
+      this.machine = other.machine;
+    }
   }
 
   @Override
@@ -218,17 +231,18 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     setEvictableIsSet(false);
     this.evictable = false;
     this.awaitedWork = null;
+    this.machine = null;
   }
 
   /**
-   * Thousandths of a core, on average since the last report. Absent if unknown.
+   * Thousandths of a core, on average over some seconds. Absent if unknown.
    */
   public long getCpuUsed() {
     return this.cpuUsed;
   }
 
   /**
-   * Thousandths of a core, on average since the last report. Absent if unknown.
+   * Thousandths of a core, on average over some seconds. Absent if unknown.
    */
   public ProcessDetails setCpuUsed(long cpuUsed) {
     this.cpuUsed = cpuUsed;
@@ -472,6 +486,37 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     }
   }
 
+  /**
+   * Id of the member on whose machine it runs, if that is not the manager's. It may be offline.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getMachine() {
+    return this.machine;
+  }
+
+  /**
+   * Id of the member on whose machine it runs, if that is not the manager's. It may be offline.
+   */
+  public ProcessDetails setMachine(@org.apache.thrift.annotation.Nullable java.lang.String machine) {
+    this.machine = machine;
+    return this;
+  }
+
+  public void unsetMachine() {
+    this.machine = null;
+  }
+
+  /** Returns true if field machine is set (has been assigned a value) and false otherwise */
+  public boolean isSetMachine() {
+    return this.machine != null;
+  }
+
+  public void setMachineIsSet(boolean value) {
+    if (!value) {
+      this.machine = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -539,6 +584,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       }
       break;
 
+    case MACHINE:
+      if (value == null) {
+        unsetMachine();
+      } else {
+        setMachine((java.lang.String)value);
+      }
+      break;
+
     }
   }
 
@@ -570,6 +623,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     case AWAITED_WORK:
       return getAwaitedWork();
 
+    case MACHINE:
+      return getMachine();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -598,6 +654,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       return isSetEvictable();
     case AWAITED_WORK:
       return isSetAwaitedWork();
+    case MACHINE:
+      return isSetMachine();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -687,6 +745,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return false;
     }
 
+    boolean this_present_machine = true && this.isSetMachine();
+    boolean that_present_machine = true && that.isSetMachine();
+    if (this_present_machine || that_present_machine) {
+      if (!(this_present_machine && that_present_machine))
+        return false;
+      if (!this.machine.equals(that.machine))
+        return false;
+    }
+
     return true;
   }
 
@@ -725,6 +792,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     hashCode = hashCode * 8191 + ((isSetAwaitedWork()) ? 131071 : 524287);
     if (isSetAwaitedWork())
       hashCode = hashCode * 8191 + awaitedWork.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetMachine()) ? 131071 : 524287);
+    if (isSetMachine())
+      hashCode = hashCode * 8191 + machine.hashCode();
 
     return hashCode;
   }
@@ -817,6 +888,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetMachine(), other.isSetMachine());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetMachine()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.machine, other.machine);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -893,6 +974,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         sb.append("null");
       } else {
         sb.append(this.awaitedWork);
+      }
+      first = false;
+    }
+    if (isSetMachine()) {
+      if (!first) sb.append(", ");
+      sb.append("machine:");
+      if (this.machine == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.machine);
       }
       first = false;
     }
@@ -1019,6 +1110,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 33: // MACHINE
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.machine = iprot.readString();
+                struct.setMachineIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -1082,6 +1181,13 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         oprot.writeBool(struct.evictable);
         oprot.writeFieldEnd();
       }
+      if (struct.machine != null) {
+        if (struct.isSetMachine()) {
+          oprot.writeFieldBegin(MACHINE_FIELD_DESC);
+          oprot.writeString(struct.machine);
+          oprot.writeFieldEnd();
+        }
+      }
       if (struct.awaitedWork != null) {
         if (struct.isSetAwaitedWork()) {
           oprot.writeFieldBegin(AWAITED_WORK_FIELD_DESC);
@@ -1132,7 +1238,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetAwaitedWork()) {
         optionals.set(7);
       }
-      oprot.writeBitSet(optionals, 8);
+      if (struct.isSetMachine()) {
+        optionals.set(8);
+      }
+      oprot.writeBitSet(optionals, 9);
       if (struct.isSetCpuUsed()) {
         oprot.writeI64(struct.cpuUsed);
       }
@@ -1163,6 +1272,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetAwaitedWork()) {
         oprot.writeString(struct.awaitedWork);
       }
+      if (struct.isSetMachine()) {
+        oprot.writeString(struct.machine);
+      }
     }
 
     @Override
@@ -1170,7 +1282,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(8);
+        java.util.BitSet incoming = iprot.readBitSet(9);
         if (incoming.get(0)) {
           struct.cpuUsed = iprot.readI64();
           struct.setCpuUsedIsSet(true);
@@ -1211,6 +1323,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         if (incoming.get(7)) {
           struct.awaitedWork = iprot.readString();
           struct.setAwaitedWorkIsSet(true);
+        }
+        if (incoming.get(8)) {
+          struct.machine = iprot.readString();
+          struct.setMachineIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -19,6 +19,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField NOTES_FIELD_DESC = new org.apache.thrift.protocol.TField("notes", org.apache.thrift.protocol.TType.MAP, (short)4);
   private static final org.apache.thrift.protocol.TField WARM_STARTS_FIELD_DESC = new org.apache.thrift.protocol.TField("warmStarts", org.apache.thrift.protocol.TType.I64, (short)30);
   private static final org.apache.thrift.protocol.TField WARM_USES_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUses", org.apache.thrift.protocol.TType.I64, (short)31);
+  private static final org.apache.thrift.protocol.TField MEASURED_FIELD_DESC = new org.apache.thrift.protocol.TField("measured", org.apache.thrift.protocol.TType.MAP, (short)32);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerDetailsTupleSchemeFactory();
@@ -29,6 +30,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,NoteDetails> notes; // optional
   private long warmStarts; // optional
   private long warmUses; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessMeasurement> measured; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -49,7 +51,11 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
      * Since the start of the server: warm processes that it has requested, and first uses of any.
      */
     WARM_STARTS((short)30, "warmStarts"),
-    WARM_USES((short)31, "warmUses");
+    WARM_USES((short)31, "warmUses"),
+    /**
+     * By interpreter group, the processes on the server's machine, whichever server manages them.
+     */
+    MEASURED((short)32, "measured");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -77,6 +83,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return WARM_STARTS;
         case 31: // WARM_USES
           return WARM_USES;
+        case 32: // MEASURED
+          return MEASURED;
         default:
           return null;
       }
@@ -125,7 +133,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final int __WARMSTARTS_ISSET_ID = 2;
   private static final int __WARMUSES_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -145,6 +153,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.WARM_USES, new org.apache.thrift.meta_data.FieldMetaData("warmUses", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.MEASURED, new org.apache.thrift.meta_data.FieldMetaData("measured", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
+            new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessMeasurement.class))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerDetails.class, metaDataMap);
   }
@@ -191,6 +203,21 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
     this.warmStarts = other.warmStarts;
     this.warmUses = other.warmUses;
+    if (other.isSetMeasured()) {
+      java.util.Map<java.lang.String,ProcessMeasurement> __this__measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(other.measured.size());
+      for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> other_element : other.measured.entrySet()) {
+
+        java.lang.String other_element_key = other_element.getKey();
+        ProcessMeasurement other_element_value = other_element.getValue();
+
+        java.lang.String __this__measured_copy_key = other_element_key;
+
+        ProcessMeasurement __this__measured_copy_value = new ProcessMeasurement(other_element_value);
+
+        __this__measured.put(__this__measured_copy_key, __this__measured_copy_value);
+      }
+      this.measured = __this__measured;
+    }
   }
 
   @Override
@@ -210,6 +237,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     this.warmStarts = 0;
     setWarmUsesIsSet(false);
     this.warmUses = 0;
+    this.measured = null;
   }
 
   /**
@@ -400,6 +428,48 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __WARMUSES_ISSET_ID, value);
   }
 
+  public int getMeasuredSize() {
+    return (this.measured == null) ? 0 : this.measured.size();
+  }
+
+  public void putToMeasured(java.lang.String key, ProcessMeasurement val) {
+    if (this.measured == null) {
+      this.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>();
+    }
+    this.measured.put(key, val);
+  }
+
+  /**
+   * By interpreter group, the processes on the server's machine, whichever server manages them.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Map<java.lang.String,ProcessMeasurement> getMeasured() {
+    return this.measured;
+  }
+
+  /**
+   * By interpreter group, the processes on the server's machine, whichever server manages them.
+   */
+  public ServerDetails setMeasured(@org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessMeasurement> measured) {
+    this.measured = measured;
+    return this;
+  }
+
+  public void unsetMeasured() {
+    this.measured = null;
+  }
+
+  /** Returns true if field measured is set (has been assigned a value) and false otherwise */
+  public boolean isSetMeasured() {
+    return this.measured != null;
+  }
+
+  public void setMeasuredIsSet(boolean value) {
+    if (!value) {
+      this.measured = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -451,6 +521,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
+    case MEASURED:
+      if (value == null) {
+        unsetMeasured();
+      } else {
+        setMeasured((java.util.Map<java.lang.String,ProcessMeasurement>)value);
+      }
+      break;
+
     }
   }
 
@@ -476,6 +554,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     case WARM_USES:
       return getWarmUses();
 
+    case MEASURED:
+      return getMeasured();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -500,6 +581,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetWarmStarts();
     case WARM_USES:
       return isSetWarmUses();
+    case MEASURED:
+      return isSetMeasured();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -571,6 +654,15 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
+    boolean this_present_measured = true && this.isSetMeasured();
+    boolean that_present_measured = true && that.isSetMeasured();
+    if (this_present_measured || that_present_measured) {
+      if (!(this_present_measured && that_present_measured))
+        return false;
+      if (!this.measured.equals(that.measured))
+        return false;
+    }
+
     return true;
   }
 
@@ -601,6 +693,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetWarmUses()) ? 131071 : 524287);
     if (isSetWarmUses())
       hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(warmUses);
+
+    hashCode = hashCode * 8191 + ((isSetMeasured()) ? 131071 : 524287);
+    if (isSetMeasured())
+      hashCode = hashCode * 8191 + measured.hashCode();
 
     return hashCode;
   }
@@ -673,6 +769,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetMeasured(), other.isSetMeasured());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetMeasured()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.measured, other.measured);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -738,6 +844,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (!first) sb.append(", ");
       sb.append("warmUses:");
       sb.append(this.warmUses);
+      first = false;
+    }
+    if (isSetMeasured()) {
+      if (!first) sb.append(", ");
+      sb.append("measured:");
+      if (this.measured == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.measured);
+      }
       first = false;
     }
     sb.append(")");
@@ -863,6 +979,27 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 32: // MEASURED
+              if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
+                {
+                  org.apache.thrift.protocol.TMap _map34 = iprot.readMapBegin();
+                  struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map34.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key35;
+                  @org.apache.thrift.annotation.Nullable ProcessMeasurement _val36;
+                  for (int _i37 = 0; _i37 < _map34.size; ++_i37)
+                  {
+                    _key35 = iprot.readString();
+                    _val36 = new ProcessMeasurement();
+                    _val36.read(iprot);
+                    struct.measured.put(_key35, _val36);
+                  }
+                  iprot.readMapEnd();
+                }
+                struct.setMeasuredIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -897,10 +1034,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter34 : struct.processes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter38 : struct.processes.entrySet())
             {
-              oprot.writeString(_iter34.getKey());
-              _iter34.getValue().write(oprot);
+              oprot.writeString(_iter38.getKey());
+              _iter38.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -912,10 +1049,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.notes.size()));
-            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter35 : struct.notes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter39 : struct.notes.entrySet())
             {
-              oprot.writeString(_iter35.getKey());
-              _iter35.getValue().write(oprot);
+              oprot.writeString(_iter39.getKey());
+              _iter39.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -931,6 +1068,21 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         oprot.writeFieldBegin(WARM_USES_FIELD_DESC);
         oprot.writeI64(struct.warmUses);
         oprot.writeFieldEnd();
+      }
+      if (struct.measured != null) {
+        if (struct.isSetMeasured()) {
+          oprot.writeFieldBegin(MEASURED_FIELD_DESC);
+          {
+            oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.measured.size()));
+            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter40 : struct.measured.entrySet())
+            {
+              oprot.writeString(_iter40.getKey());
+              _iter40.getValue().write(oprot);
+            }
+            oprot.writeMapEnd();
+          }
+          oprot.writeFieldEnd();
+        }
       }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
@@ -969,7 +1121,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetWarmUses()) {
         optionals.set(5);
       }
-      oprot.writeBitSet(optionals, 6);
+      if (struct.isSetMeasured()) {
+        optionals.set(6);
+      }
+      oprot.writeBitSet(optionals, 7);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -979,20 +1134,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter36 : struct.processes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter41 : struct.processes.entrySet())
           {
-            oprot.writeString(_iter36.getKey());
-            _iter36.getValue().write(oprot);
+            oprot.writeString(_iter41.getKey());
+            _iter41.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetNotes()) {
         {
           oprot.writeI32(struct.notes.size());
-          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter37 : struct.notes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter42 : struct.notes.entrySet())
           {
-            oprot.writeString(_iter37.getKey());
-            _iter37.getValue().write(oprot);
+            oprot.writeString(_iter42.getKey());
+            _iter42.getValue().write(oprot);
           }
         }
       }
@@ -1002,6 +1157,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetWarmUses()) {
         oprot.writeI64(struct.warmUses);
       }
+      if (struct.isSetMeasured()) {
+        {
+          oprot.writeI32(struct.measured.size());
+          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter43 : struct.measured.entrySet())
+          {
+            oprot.writeString(_iter43.getKey());
+            _iter43.getValue().write(oprot);
+          }
+        }
+      }
     }
 
     @Override
@@ -1009,7 +1174,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(6);
+        java.util.BitSet incoming = iprot.readBitSet(7);
         if (incoming.get(0)) {
           struct.diskCapacity = iprot.readI64();
           struct.setDiskCapacityIsSet(true);
@@ -1020,32 +1185,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         }
         if (incoming.get(2)) {
           {
-            org.apache.thrift.protocol.TMap _map38 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-            struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map38.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key39;
-            @org.apache.thrift.annotation.Nullable ProcessDetails _val40;
-            for (int _i41 = 0; _i41 < _map38.size; ++_i41)
+            org.apache.thrift.protocol.TMap _map44 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map44.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key45;
+            @org.apache.thrift.annotation.Nullable ProcessDetails _val46;
+            for (int _i47 = 0; _i47 < _map44.size; ++_i47)
             {
-              _key39 = iprot.readString();
-              _val40 = new ProcessDetails();
-              _val40.read(iprot);
-              struct.processes.put(_key39, _val40);
+              _key45 = iprot.readString();
+              _val46 = new ProcessDetails();
+              _val46.read(iprot);
+              struct.processes.put(_key45, _val46);
             }
           }
           struct.setProcessesIsSet(true);
         }
         if (incoming.get(3)) {
           {
-            org.apache.thrift.protocol.TMap _map42 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-            struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map42.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key43;
-            @org.apache.thrift.annotation.Nullable NoteDetails _val44;
-            for (int _i45 = 0; _i45 < _map42.size; ++_i45)
+            org.apache.thrift.protocol.TMap _map48 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map48.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key49;
+            @org.apache.thrift.annotation.Nullable NoteDetails _val50;
+            for (int _i51 = 0; _i51 < _map48.size; ++_i51)
             {
-              _key43 = iprot.readString();
-              _val44 = new NoteDetails();
-              _val44.read(iprot);
-              struct.notes.put(_key43, _val44);
+              _key49 = iprot.readString();
+              _val50 = new NoteDetails();
+              _val50.read(iprot);
+              struct.notes.put(_key49, _val50);
             }
           }
           struct.setNotesIsSet(true);
@@ -1057,6 +1222,22 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         if (incoming.get(5)) {
           struct.warmUses = iprot.readI64();
           struct.setWarmUsesIsSet(true);
+        }
+        if (incoming.get(6)) {
+          {
+            org.apache.thrift.protocol.TMap _map52 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map52.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key53;
+            @org.apache.thrift.annotation.Nullable ProcessMeasurement _val54;
+            for (int _i55 = 0; _i55 < _map52.size; ++_i55)
+            {
+              _key53 = iprot.readString();
+              _val54 = new ProcessMeasurement();
+              _val54.read(iprot);
+              struct.measured.put(_key53, _val54);
+            }
+          }
+          struct.setMeasuredIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

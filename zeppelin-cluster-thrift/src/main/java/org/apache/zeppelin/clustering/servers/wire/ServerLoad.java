@@ -24,6 +24,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private static final org.apache.thrift.protocol.TField DETAILS_FIELD_DESC = new org.apache.thrift.protocol.TField("details", org.apache.thrift.protocol.TType.STRUCT, (short)9);
   private static final org.apache.thrift.protocol.TField WAITING_FIELD_DESC = new org.apache.thrift.protocol.TField("waiting", org.apache.thrift.protocol.TType.LIST, (short)10);
   private static final org.apache.thrift.protocol.TField CPU_SAMPLES_FIELD_DESC = new org.apache.thrift.protocol.TField("cpuSamples", org.apache.thrift.protocol.TType.LIST, (short)11);
+  private static final org.apache.thrift.protocol.TField MACHINE_PROCESS_COUNT_FIELD_DESC = new org.apache.thrift.protocol.TField("machineProcessCount", org.apache.thrift.protocol.TType.I32, (short)12);
+  private static final org.apache.thrift.protocol.TField GUESTS_FIELD_DESC = new org.apache.thrift.protocol.TField("guests", org.apache.thrift.protocol.TType.LIST, (short)13);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerLoadStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerLoadTupleSchemeFactory();
@@ -39,6 +41,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private @org.apache.thrift.annotation.Nullable ServerDetails details; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<WaitingStart> waiting; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.Short> cpuSamples; // optional
+  private int machineProcessCount; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> guests; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -61,7 +65,15 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     /**
      * Thousandths of the CPU capacity in the last 10 minutes, one for each 15 s, oldest first.
      */
-    CPU_SAMPLES((short)11, "cpuSamples");
+    CPU_SAMPLES((short)11, "cpuSamples"),
+    /**
+     * With `processCount`: the number of processes on its machine, whichever server manages them.
+     */
+    MACHINE_PROCESS_COUNT((short)12, "machineProcessCount"),
+    /**
+     * The interpreter groups of those that a server on another machine manages.
+     */
+    GUESTS((short)13, "guests");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -99,6 +111,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           return WAITING;
         case 11: // CPU_SAMPLES
           return CPU_SAMPLES;
+        case 12: // MACHINE_PROCESS_COUNT
+          return MACHINE_PROCESS_COUNT;
+        case 13: // GUESTS
+          return GUESTS;
         default:
           return null;
       }
@@ -145,8 +161,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private static final int __HEARDMILLIS_ISSET_ID = 0;
   private static final int __PROCESSCOUNT_ISSET_ID = 1;
   private static final int __RUNCOUNT_ISSET_ID = 2;
+  private static final int __MACHINEPROCESSCOUNT_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.ATTACHED,_Fields.RUNS,_Fields.PROCESS_COUNT,_Fields.RUN_COUNT,_Fields.DETAILS,_Fields.WAITING,_Fields.CPU_SAMPLES};
+  private static final _Fields[] optionals = {_Fields.ATTACHED,_Fields.RUNS,_Fields.PROCESS_COUNT,_Fields.RUN_COUNT,_Fields.DETAILS,_Fields.WAITING,_Fields.CPU_SAMPLES,_Fields.MACHINE_PROCESS_COUNT,_Fields.GUESTS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -178,6 +195,11 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     tmpMap.put(_Fields.CPU_SAMPLES, new org.apache.thrift.meta_data.FieldMetaData("cpuSamples", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I16))));
+    tmpMap.put(_Fields.MACHINE_PROCESS_COUNT, new org.apache.thrift.meta_data.FieldMetaData("machineProcessCount", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I32)));
+    tmpMap.put(_Fields.GUESTS, new org.apache.thrift.meta_data.FieldMetaData("guests", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerLoad.class, metaDataMap);
   }
@@ -245,6 +267,11 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       java.util.List<java.lang.Short> __this__cpuSamples = new java.util.ArrayList<java.lang.Short>(other.cpuSamples);
       this.cpuSamples = __this__cpuSamples;
     }
+    this.machineProcessCount = other.machineProcessCount;
+    if (other.isSetGuests()) {
+      java.util.List<java.lang.String> __this__guests = new java.util.ArrayList<java.lang.String>(other.guests);
+      this.guests = __this__guests;
+    }
   }
 
   @Override
@@ -268,6 +295,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     this.details = null;
     this.waiting = null;
     this.cpuSamples = null;
+    setMachineProcessCountIsSet(false);
+    this.machineProcessCount = 0;
+    this.guests = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -632,6 +662,82 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     }
   }
 
+  /**
+   * With `processCount`: the number of processes on its machine, whichever server manages them.
+   */
+  public int getMachineProcessCount() {
+    return this.machineProcessCount;
+  }
+
+  /**
+   * With `processCount`: the number of processes on its machine, whichever server manages them.
+   */
+  public ServerLoad setMachineProcessCount(int machineProcessCount) {
+    this.machineProcessCount = machineProcessCount;
+    setMachineProcessCountIsSet(true);
+    return this;
+  }
+
+  public void unsetMachineProcessCount() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __MACHINEPROCESSCOUNT_ISSET_ID);
+  }
+
+  /** Returns true if field machineProcessCount is set (has been assigned a value) and false otherwise */
+  public boolean isSetMachineProcessCount() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __MACHINEPROCESSCOUNT_ISSET_ID);
+  }
+
+  public void setMachineProcessCountIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __MACHINEPROCESSCOUNT_ISSET_ID, value);
+  }
+
+  public int getGuestsSize() {
+    return (this.guests == null) ? 0 : this.guests.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getGuestsIterator() {
+    return (this.guests == null) ? null : this.guests.iterator();
+  }
+
+  public void addToGuests(java.lang.String elem) {
+    if (this.guests == null) {
+      this.guests = new java.util.ArrayList<java.lang.String>();
+    }
+    this.guests.add(elem);
+  }
+
+  /**
+   * The interpreter groups of those that a server on another machine manages.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.String> getGuests() {
+    return this.guests;
+  }
+
+  /**
+   * The interpreter groups of those that a server on another machine manages.
+   */
+  public ServerLoad setGuests(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> guests) {
+    this.guests = guests;
+    return this;
+  }
+
+  public void unsetGuests() {
+    this.guests = null;
+  }
+
+  /** Returns true if field guests is set (has been assigned a value) and false otherwise */
+  public boolean isSetGuests() {
+    return this.guests != null;
+  }
+
+  public void setGuestsIsSet(boolean value) {
+    if (!value) {
+      this.guests = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -723,6 +829,22 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       }
       break;
 
+    case MACHINE_PROCESS_COUNT:
+      if (value == null) {
+        unsetMachineProcessCount();
+      } else {
+        setMachineProcessCount((java.lang.Integer)value);
+      }
+      break;
+
+    case GUESTS:
+      if (value == null) {
+        unsetGuests();
+      } else {
+        setGuests((java.util.List<java.lang.String>)value);
+      }
+      break;
+
     }
   }
 
@@ -763,6 +885,12 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     case CPU_SAMPLES:
       return getCpuSamples();
 
+    case MACHINE_PROCESS_COUNT:
+      return getMachineProcessCount();
+
+    case GUESTS:
+      return getGuests();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -797,6 +925,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       return isSetWaiting();
     case CPU_SAMPLES:
       return isSetCpuSamples();
+    case MACHINE_PROCESS_COUNT:
+      return isSetMachineProcessCount();
+    case GUESTS:
+      return isSetGuests();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -913,6 +1045,24 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         return false;
     }
 
+    boolean this_present_machineProcessCount = true && this.isSetMachineProcessCount();
+    boolean that_present_machineProcessCount = true && that.isSetMachineProcessCount();
+    if (this_present_machineProcessCount || that_present_machineProcessCount) {
+      if (!(this_present_machineProcessCount && that_present_machineProcessCount))
+        return false;
+      if (this.machineProcessCount != that.machineProcessCount)
+        return false;
+    }
+
+    boolean this_present_guests = true && this.isSetGuests();
+    boolean that_present_guests = true && that.isSetGuests();
+    if (this_present_guests || that_present_guests) {
+      if (!(this_present_guests && that_present_guests))
+        return false;
+      if (!this.guests.equals(that.guests))
+        return false;
+    }
+
     return true;
   }
 
@@ -961,6 +1111,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     hashCode = hashCode * 8191 + ((isSetCpuSamples()) ? 131071 : 524287);
     if (isSetCpuSamples())
       hashCode = hashCode * 8191 + cpuSamples.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetMachineProcessCount()) ? 131071 : 524287);
+    if (isSetMachineProcessCount())
+      hashCode = hashCode * 8191 + machineProcessCount;
+
+    hashCode = hashCode * 8191 + ((isSetGuests()) ? 131071 : 524287);
+    if (isSetGuests())
+      hashCode = hashCode * 8191 + guests.hashCode();
 
     return hashCode;
   }
@@ -1083,6 +1241,26 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetMachineProcessCount(), other.isSetMachineProcessCount());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetMachineProcessCount()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.machineProcessCount, other.machineProcessCount);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetGuests(), other.isSetGuests());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetGuests()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.guests, other.guests);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -1196,6 +1374,22 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       }
       first = false;
     }
+    if (isSetMachineProcessCount()) {
+      if (!first) sb.append(", ");
+      sb.append("machineProcessCount:");
+      sb.append(this.machineProcessCount);
+      first = false;
+    }
+    if (isSetGuests()) {
+      if (!first) sb.append(", ");
+      sb.append("guests:");
+      if (this.guests == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.guests);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -1289,14 +1483,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 4: // PROCESSES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list80 = iprot.readListBegin();
-                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list80.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem81;
-                  for (int _i82 = 0; _i82 < _list80.size; ++_i82)
+                  org.apache.thrift.protocol.TList _list90 = iprot.readListBegin();
+                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list90.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem91;
+                  for (int _i92 = 0; _i92 < _list90.size; ++_i92)
                   {
-                    _elem81 = new ProcessLiveness();
-                    _elem81.read(iprot);
-                    struct.processes.add(_elem81);
+                    _elem91 = new ProcessLiveness();
+                    _elem91.read(iprot);
+                    struct.processes.add(_elem91);
                   }
                   iprot.readListEnd();
                 }
@@ -1308,14 +1502,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 5: // ATTACHED
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list83 = iprot.readListBegin();
-                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list83.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem84;
-                  for (int _i85 = 0; _i85 < _list83.size; ++_i85)
+                  org.apache.thrift.protocol.TList _list93 = iprot.readListBegin();
+                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list93.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem94;
+                  for (int _i95 = 0; _i95 < _list93.size; ++_i95)
                   {
-                    _elem84 = new ProcessLiveness();
-                    _elem84.read(iprot);
-                    struct.attached.add(_elem84);
+                    _elem94 = new ProcessLiveness();
+                    _elem94.read(iprot);
+                    struct.attached.add(_elem94);
                   }
                   iprot.readListEnd();
                 }
@@ -1327,15 +1521,15 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 6: // RUNS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map86 = iprot.readMapBegin();
-                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map86.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _key87;
-                  int _val88;
-                  for (int _i89 = 0; _i89 < _map86.size; ++_i89)
+                  org.apache.thrift.protocol.TMap _map96 = iprot.readMapBegin();
+                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map96.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key97;
+                  int _val98;
+                  for (int _i99 = 0; _i99 < _map96.size; ++_i99)
                   {
-                    _key87 = iprot.readString();
-                    _val88 = iprot.readI32();
-                    struct.runs.put(_key87, _val88);
+                    _key97 = iprot.readString();
+                    _val98 = iprot.readI32();
+                    struct.runs.put(_key97, _val98);
                   }
                   iprot.readMapEnd();
                 }
@@ -1372,14 +1566,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 10: // WAITING
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list90 = iprot.readListBegin();
-                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list90.size);
-                  @org.apache.thrift.annotation.Nullable WaitingStart _elem91;
-                  for (int _i92 = 0; _i92 < _list90.size; ++_i92)
+                  org.apache.thrift.protocol.TList _list100 = iprot.readListBegin();
+                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list100.size);
+                  @org.apache.thrift.annotation.Nullable WaitingStart _elem101;
+                  for (int _i102 = 0; _i102 < _list100.size; ++_i102)
                   {
-                    _elem91 = new WaitingStart();
-                    _elem91.read(iprot);
-                    struct.waiting.add(_elem91);
+                    _elem101 = new WaitingStart();
+                    _elem101.read(iprot);
+                    struct.waiting.add(_elem101);
                   }
                   iprot.readListEnd();
                 }
@@ -1391,17 +1585,43 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 11: // CPU_SAMPLES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list93 = iprot.readListBegin();
-                  struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list93.size);
-                  short _elem94;
-                  for (int _i95 = 0; _i95 < _list93.size; ++_i95)
+                  org.apache.thrift.protocol.TList _list103 = iprot.readListBegin();
+                  struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list103.size);
+                  short _elem104;
+                  for (int _i105 = 0; _i105 < _list103.size; ++_i105)
                   {
-                    _elem94 = iprot.readI16();
-                    struct.cpuSamples.add(_elem94);
+                    _elem104 = iprot.readI16();
+                    struct.cpuSamples.add(_elem104);
                   }
                   iprot.readListEnd();
                 }
                 struct.setCpuSamplesIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 12: // MACHINE_PROCESS_COUNT
+              if (schemeField.type == org.apache.thrift.protocol.TType.I32) {
+                struct.machineProcessCount = iprot.readI32();
+                struct.setMachineProcessCountIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 13: // GUESTS
+              if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+                {
+                  org.apache.thrift.protocol.TList _list106 = iprot.readListBegin();
+                  struct.guests = new java.util.ArrayList<java.lang.String>(_list106.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem107;
+                  for (int _i108 = 0; _i108 < _list106.size; ++_i108)
+                  {
+                    _elem107 = iprot.readString();
+                    struct.guests.add(_elem107);
+                  }
+                  iprot.readListEnd();
+                }
+                struct.setGuestsIsSet(true);
               } else { 
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
@@ -1445,9 +1665,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-          for (ProcessLiveness _iter96 : struct.processes)
+          for (ProcessLiveness _iter109 : struct.processes)
           {
-            _iter96.write(oprot);
+            _iter109.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -1458,9 +1678,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter97 : struct.attached)
+            for (ProcessLiveness _iter110 : struct.attached)
             {
-              _iter97.write(oprot);
+              _iter110.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1472,10 +1692,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter98 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter111 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter98.getKey());
-              oprot.writeI32(_iter98.getValue());
+              oprot.writeString(_iter111.getKey());
+              oprot.writeI32(_iter111.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1504,9 +1724,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter99 : struct.waiting)
+            for (WaitingStart _iter112 : struct.waiting)
             {
-              _iter99.write(oprot);
+              _iter112.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1518,9 +1738,28 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(CPU_SAMPLES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I16, struct.cpuSamples.size()));
-            for (short _iter100 : struct.cpuSamples)
+            for (short _iter113 : struct.cpuSamples)
             {
-              oprot.writeI16(_iter100);
+              oprot.writeI16(_iter113);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.isSetMachineProcessCount()) {
+        oprot.writeFieldBegin(MACHINE_PROCESS_COUNT_FIELD_DESC);
+        oprot.writeI32(struct.machineProcessCount);
+        oprot.writeFieldEnd();
+      }
+      if (struct.guests != null) {
+        if (struct.isSetGuests()) {
+          oprot.writeFieldBegin(GUESTS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.guests.size()));
+            for (java.lang.String _iter114 : struct.guests)
+            {
+              oprot.writeString(_iter114);
             }
             oprot.writeListEnd();
           }
@@ -1550,9 +1789,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       struct.load.write(oprot);
       {
         oprot.writeI32(struct.processes.size());
-        for (ProcessLiveness _iter101 : struct.processes)
+        for (ProcessLiveness _iter115 : struct.processes)
         {
-          _iter101.write(oprot);
+          _iter115.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -1577,23 +1816,29 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetCpuSamples()) {
         optionals.set(6);
       }
-      oprot.writeBitSet(optionals, 7);
+      if (struct.isSetMachineProcessCount()) {
+        optionals.set(7);
+      }
+      if (struct.isSetGuests()) {
+        optionals.set(8);
+      }
+      oprot.writeBitSet(optionals, 9);
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter102 : struct.attached)
+          for (ProcessLiveness _iter116 : struct.attached)
           {
-            _iter102.write(oprot);
+            _iter116.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter103 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter117 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter103.getKey());
-            oprot.writeI32(_iter103.getValue());
+            oprot.writeString(_iter117.getKey());
+            oprot.writeI32(_iter117.getValue());
           }
         }
       }
@@ -1609,18 +1854,30 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter104 : struct.waiting)
+          for (WaitingStart _iter118 : struct.waiting)
           {
-            _iter104.write(oprot);
+            _iter118.write(oprot);
           }
         }
       }
       if (struct.isSetCpuSamples()) {
         {
           oprot.writeI32(struct.cpuSamples.size());
-          for (short _iter105 : struct.cpuSamples)
+          for (short _iter119 : struct.cpuSamples)
           {
-            oprot.writeI16(_iter105);
+            oprot.writeI16(_iter119);
+          }
+        }
+      }
+      if (struct.isSetMachineProcessCount()) {
+        oprot.writeI32(struct.machineProcessCount);
+      }
+      if (struct.isSetGuests()) {
+        {
+          oprot.writeI32(struct.guests.size());
+          for (java.lang.String _iter120 : struct.guests)
+          {
+            oprot.writeString(_iter120);
           }
         }
       }
@@ -1639,43 +1896,43 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         struct.load.read(iprot);
         struct.setLoadIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list106 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list106.size);
-          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem107;
-          for (int _i108 = 0; _i108 < _list106.size; ++_i108)
+          org.apache.thrift.protocol.TList _list121 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list121.size);
+          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem122;
+          for (int _i123 = 0; _i123 < _list121.size; ++_i123)
           {
-            _elem107 = new ProcessLiveness();
-            _elem107.read(iprot);
-            struct.processes.add(_elem107);
+            _elem122 = new ProcessLiveness();
+            _elem122.read(iprot);
+            struct.processes.add(_elem122);
           }
         }
         struct.setProcessesIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(7);
+        java.util.BitSet incoming = iprot.readBitSet(9);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list109 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list109.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem110;
-            for (int _i111 = 0; _i111 < _list109.size; ++_i111)
+            org.apache.thrift.protocol.TList _list124 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list124.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem125;
+            for (int _i126 = 0; _i126 < _list124.size; ++_i126)
             {
-              _elem110 = new ProcessLiveness();
-              _elem110.read(iprot);
-              struct.attached.add(_elem110);
+              _elem125 = new ProcessLiveness();
+              _elem125.read(iprot);
+              struct.attached.add(_elem125);
             }
           }
           struct.setAttachedIsSet(true);
         }
         if (incoming.get(1)) {
           {
-            org.apache.thrift.protocol.TMap _map112 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map112.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key113;
-            int _val114;
-            for (int _i115 = 0; _i115 < _map112.size; ++_i115)
+            org.apache.thrift.protocol.TMap _map127 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map127.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key128;
+            int _val129;
+            for (int _i130 = 0; _i130 < _map127.size; ++_i130)
             {
-              _key113 = iprot.readString();
-              _val114 = iprot.readI32();
-              struct.runs.put(_key113, _val114);
+              _key128 = iprot.readString();
+              _val129 = iprot.readI32();
+              struct.runs.put(_key128, _val129);
             }
           }
           struct.setRunsIsSet(true);
@@ -1695,30 +1952,47 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         }
         if (incoming.get(5)) {
           {
-            org.apache.thrift.protocol.TList _list116 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.waiting = new java.util.ArrayList<WaitingStart>(_list116.size);
-            @org.apache.thrift.annotation.Nullable WaitingStart _elem117;
-            for (int _i118 = 0; _i118 < _list116.size; ++_i118)
+            org.apache.thrift.protocol.TList _list131 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.waiting = new java.util.ArrayList<WaitingStart>(_list131.size);
+            @org.apache.thrift.annotation.Nullable WaitingStart _elem132;
+            for (int _i133 = 0; _i133 < _list131.size; ++_i133)
             {
-              _elem117 = new WaitingStart();
-              _elem117.read(iprot);
-              struct.waiting.add(_elem117);
+              _elem132 = new WaitingStart();
+              _elem132.read(iprot);
+              struct.waiting.add(_elem132);
             }
           }
           struct.setWaitingIsSet(true);
         }
         if (incoming.get(6)) {
           {
-            org.apache.thrift.protocol.TList _list119 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
-            struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list119.size);
-            short _elem120;
-            for (int _i121 = 0; _i121 < _list119.size; ++_i121)
+            org.apache.thrift.protocol.TList _list134 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
+            struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list134.size);
+            short _elem135;
+            for (int _i136 = 0; _i136 < _list134.size; ++_i136)
             {
-              _elem120 = iprot.readI16();
-              struct.cpuSamples.add(_elem120);
+              _elem135 = iprot.readI16();
+              struct.cpuSamples.add(_elem135);
             }
           }
           struct.setCpuSamplesIsSet(true);
+        }
+        if (incoming.get(7)) {
+          struct.machineProcessCount = iprot.readI32();
+          struct.setMachineProcessCountIsSet(true);
+        }
+        if (incoming.get(8)) {
+          {
+            org.apache.thrift.protocol.TList _list137 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.guests = new java.util.ArrayList<java.lang.String>(_list137.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem138;
+            for (int _i139 = 0; _i139 < _list137.size; ++_i139)
+            {
+              _elem138 = iprot.readString();
+              struct.guests.add(_elem138);
+            }
+          }
+          struct.setGuestsIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

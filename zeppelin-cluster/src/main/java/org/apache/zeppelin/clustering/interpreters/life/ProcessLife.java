@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Kind;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -712,9 +713,7 @@ public final class ProcessLife<P> {
 
   /** The host name of the server that has started the process; otherwise its address. */
   public static String machineOf(ProcessEntry process) {
-    return process.isSetLauncher()
-        ? process.getLauncher().replaceFirst(":[0-9]+$", "")
-        : process.getHost();
+    return process.isSetLauncher() ? Membership.host(process.getLauncher()) : process.getHost();
   }
 
   private boolean isStarted() {

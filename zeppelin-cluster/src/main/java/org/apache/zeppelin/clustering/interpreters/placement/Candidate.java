@@ -18,7 +18,7 @@ public final class Candidate {
 
   /**
    * @param load counts instead of the load that the server has reported
-   * @param processes processes that the server manages or was asked to start
+   * @param processes processes that the server has on its machine or was asked to start
    * @param userProcesses those that belong to the requesting user
    */
   public Candidate(
@@ -85,14 +85,14 @@ public final class Candidate {
     return Math.max(1, load.getCpuCapacity() / 1000.0);
   }
 
-  /** Processes that the server manages or was asked to start, including pending ones. */
+  /** Processes that the server has on its machine or was asked to start, including pending ones. */
   public int processes() {
     return processes;
   }
 
   /** How many of {@link #processes} are too new to appear in the measured load. */
   public int pending() {
-    return Math.max(0, processes - server.processes());
+    return Math.max(0, processes - server.machineProcesses());
   }
 
   /** How many of {@link #processes} belong to the requesting user. */

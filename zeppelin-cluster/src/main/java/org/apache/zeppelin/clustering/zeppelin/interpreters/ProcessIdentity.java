@@ -107,6 +107,12 @@ public final class ProcessIdentity {
     return command.isEmpty() || argument(command, 2).equals(Optional.of(interpreterGroupId));
   }
 
+  /** The process with this pid, if its command line proves that it is one of the group. */
+  static Optional<ProcessHandle> of(long pid, String interpreterGroupId) {
+    return ProcessHandle.of(pid)
+        .filter(handle -> argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId)));
+  }
+
   /**
    * Returns the rest of the first argument of the process that begins with the prefix; empty if
    * there is none, or if the command line cannot be read.

@@ -2,11 +2,13 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,17 +37,30 @@ final class ProcessTermination {
     }
   }
 
-  /** Ends a process that has received no shutdown request, with SIGTERM first. */
+  /** Ends a process that has received no shutdown request, with SIGTERM first, and its children. */
   static void terminate(ProcessHandle process) {
+    List<ProcessHandle> children = descendants(process);
     process.destroy();
-    if (ends(process)) {
-      return;
-    }
-    LOGGER.warn("Kill interpreter process pid={}", process.pid());
-    process.destroyForcibly();
     if (!ends(process)) {
-      LOGGER.error("Interpreter process cannot be killed pid={}", process.pid());
+      LOGGER.warn("Kill interpreter process pid={}", process.pid());
+      kill(process);
+      if (!ends(process)) {
+        LOGGER.error("Interpreter process cannot be killed pid={}", process.pid());
+      }
     }
+    children.stream().filter(ProcessHandle::isAlive).forEach(ProcessTermination::kill);
+  }
+
+  /** Sends SIGKILL to a process and its children. Does not wait. */
+  static void kill(ProcessHandle process) {
+    List<ProcessHandle> children = descendants(process);
+    process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** Call before the process ends, because its children then get another parent. */
+  private static List<ProcessHandle> descendants(ProcessHandle process) {
+    return process.isAlive() ? process.descendants().collect(Collectors.toList()) : List.of();
   }
 
   /**

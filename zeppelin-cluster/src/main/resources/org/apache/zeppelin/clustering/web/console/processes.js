@@ -30,22 +30,28 @@ function usedBy(process, notes) {
 
 function place(process, names) {
   const manager = names(process.server);
-  return !process.host || process.server.startsWith(`${process.host}:`)
+  const atManager = process.machine
+    ? process.machine === process.server
+    : !process.host || process.server.startsWith(`${process.host}:`);
+  return atManager
     ? manager
-    : [process.host, h('br'), h('small', null, `managed by ${manager}`)];
+    : [process.machine ? names(process.machine) : process.host, h('br'), h('small', null, `managed by ${manager}`)];
 }
 
 function processor(process, servers) {
-  const server = servers.find(one => one.id === process.server);
+  const server = servers.find(one => one.id === (process.machine ?? process.server));
   if (process.cpuUsed === undefined || process.cpuUsed === null) {
     return '';
   }
-  return server ? percent(process.cpuUsed, server.cpuCapacity) : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
+  return server?.cpuCapacity ? percent(process.cpuUsed, server.cpuCapacity) : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
 }
 
 function use(process) {
   if (process.state !== 'RUNNING') {
     return process.state === 'STARTING' ? 'Starting' : 'Stopping';
+  }
+  if (process.silent) {
+    return [icon('wait', 'warning'), 'No answer; kept'];
   }
   if (process.runs > 0) {
     return [icon('run'), 'Running'];

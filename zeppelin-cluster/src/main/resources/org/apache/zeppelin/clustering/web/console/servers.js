@@ -64,7 +64,7 @@ function serverRow(server, {status, names, ask, mayAct}) {
       `${gigabytes(server.memoryUsed)} of ${gigabytes(server.memoryCapacity)} GB`]),
     number('Disk free', '', works && server.diskCapacity > 0 && `${gigabytes(server.diskFree)} GB`),
     number('Notes', '', server.noteCount),
-    number('Processes', '', server.processes),
+    number('Processes', '', server.machineProcesses ?? server.processes),
     cell('acts',
       mayAct && works && action('Log', () => ask.serverLog(server)),
       mayAct && actions(server, status.servers, ask)));

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.idle;
+
+import java.util.HashSet;
+import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
+import org.apache.zeppelin.clustering.servers.Servers;
+
+/**
+ * Warns the users of a process who have one of its notes open that it is near its memory limit. The
+ * next check of idle processes withdraws the notice. Thread-safe.
+ */
+public final class MemoryNotices {
+
+  private final IdleRecords records;
+  private final ProcessRuns runs;
+  private final Servers servers;
+
+  public MemoryNotices(IdleRecords records, ProcessRuns runs, Servers servers) {
+    this.records = records;
+    this.runs = runs;
+    this.servers = servers;
+  }
+
+  /** Any server may call. Blocks for a commit. */
+  public void warn(Entry entry, String text) {
+    ProcessEntry process = entry.getValue().getProcess();
+    String group = process.getInterpreterGroupId();
+    ProcessUsage usage =
+        new ProcessUsage(true, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
+    usage.addToNoteIds(process.getNoteId());
+    usage.addToUserNames(process.getUserName());
+    records.addUsers(RunningProcess.of(entry).ref(), usage);
+    // The user of the entry would be advised to choose Keep, which does not help here.
+    Entry withoutUser = new Entry(entry);
+    withoutUser.getValue().getProcess().setUserName("");
+    records.warn(
+        "memory/" + group,
+        new IdleRecords.Message(withoutUser, text, usage),
+        servers.requireSession());
+  }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.release;
+
+import java.lang.reflect.Field;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.helium.Application;
+import org.apache.zeppelin.helium.ApplicationContext;
+import org.apache.zeppelin.helium.ApplicationException;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.interpreter.InterpreterGroup;
+import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
+import org.apache.zeppelin.interpreter.util.ProcessLauncher;
+import org.apache.zeppelin.resource.ResourceSet;
+import org.apache.zeppelin.scheduler.Scheduler;
+
+/**
+ * Replaces the interpreters of one session whose Python process has ended. Zeppelin would fail all
+ * their runs. Other sessions and languages keep their variables.
+ *
+ * <p>This class runs in the interpreter process, as a Helium application. It creates new objects,
+ * because a closed IPython interpreter does not open again, and a plain one can run the code of a
+ * failed paragraph later.
+ */
+@TouchesZeppelin("start Python again after it has ended")
+public final class DeadPython extends Application {
+
+  private static final String ENDED = "The Python process of this interpreter ";
+  private static final Pattern PYTHON =
+      Pattern.compile(".*\\.(python\\.\\w+|I?PySparkInterpreter)");
+  private static final Pattern STATUS = Pattern.compile("Exit value: ([0-9]+)");
+  private static final String STATUS_OF_SIGKILL = "137";
+
+  /**
+   * @param context has the session in place of a note, and the class in place of a paragraph
+   */
+  public DeadPython(ApplicationContext context) {
+    super(context);
+  }
+
+  /**
+   * Called on a server with the answer to a run. Adds the reason if Python has ended.
+   *
+   * @param ask loads this class in the process, and returns the message with which it was unloaded
+   */
+  public static void explain(
+      String className, RemoteInterpreterResult answer, Supplier<String> ask) {
+    // A second start of PyFlink in one process is not known to work.
+    if (!InterpreterResult.Code.ERROR.name().equals(answer.getCode())
+        || className.contains("Flink")) {
+      return;
+    }
+    // Zeppelin's sentence is missing if the run before has failed too, and in IPySpark.
+    if (says(answer, "is abnormally exited")
+        || (PYTHON.matcher(className).matches() && !says(answer, "Traceback"))) {
+      String reason = ask.get();
+      if (reason.startsWith(ENDED)) {
+        answer.addToMsg(
+            new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), reason));
+      }
+    }
+  }
+
+  private static boolean says(RemoteInterpreterResult answer, String text) {
+    return answer.getMsgSize() > 0
+        && answer.getMsg().stream().anyMatch(it -> String.valueOf(it.getData()).contains(text));
+  }
+
+  @Override
+  public void run(ResourceSet resources) {
+    // Zeppelin would send the output of this method to a paragraph.
+  }
+
+  /** Only the message of the exception returns to the server. */
+  @Override
+  public void unload() throws ApplicationException {
+    Optional<String> reason;
+    try {
+      InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(ProcessServer.find());
+      // With the context of an earlier call, properties would have their placeholders filled in.
+      InterpreterContext.remove();
+      reason = replace(group, context().getNoteId(), context().getParagraphId());
+    } catch (ReflectiveOperationException | InterpreterException e) {
+      throw new ApplicationException("Cannot replace the Python interpreter: " + e, e);
+    }
+    if (reason.isPresent()) {
+      throw new ApplicationException(reason.get());
+    }
+  }
+
+  /**
+   * Returns the text for the user; empty if the Python of this class lives or has never started.
+   */
+  static Optional<String> replace(InterpreterGroup group, String sessionId, String className)
+      throws ReflectiveOperationException, InterpreterException {
+    Optional<String> reason = Optional.empty();
+    Map<Integer, LazyOpenInterpreter> dead = new TreeMap<>();
+    synchronized (group) {
+      List<Interpreter> session = Objects.requireNonNullElse(group.get(sessionId), List.of());
+      for (int i = 0; i < session.size(); i++) {
+        LazyOpenInterpreter lazy = (LazyOpenInterpreter) session.get(i);
+        Optional<ProcessLauncher> ended = endedChild(lazy.getInnerInterpreter(), new HashSet<>());
+        if (ended.isPresent()) {
+          dead.put(i, lazy);
+          if (lazy.isOpen() && lazy.getClassName().equals(className)) {
+            reason = ended.map(DeadPython::reason);
+          }
+        }
+      }
+      if (reason.isEmpty()) {
+        return reason;
+      }
+      for (Map.Entry<Integer, LazyOpenInterpreter> old : dead.entrySet()) {
+        session.set(old.getKey(), successor(old.getValue()));
+      }
+    }
+    // Without the lock of the group, which an interpreter that is opening takes after its own.
+    for (LazyOpenInterpreter old : dead.values()) {
+      old.close();
+    }
+    return reason;
+  }
+
+  /**
+   * Also searches the interpreters that this one uses, as {@code %python.sql} uses {@code %python}.
+   */
+  private static Optional<ProcessLauncher> endedChild(Object holder, Set<Object> visited)
+      throws IllegalAccessException {
+    if (holder instanceof ProcessLauncher) {
+      return Optional.of((ProcessLauncher) holder).filter(child -> !child.isRunning());
+    }
+    if (!(holder instanceof Interpreter) || !visited.add(holder)) {
+      return Optional.empty();
+    }
+    for (Class<?> type = holder.getClass();
+        type != Interpreter.class;
+        type = type.getSuperclass()) {
+      for (Field field : fields(type)) {
+        field.setAccessible(true);
+        Optional<ProcessLauncher> ended = endedChild(field.get(holder), visited);
+        if (ended.isPresent()) {
+          return ended;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Field> fields(Class<?> type) {
+    try {
+      return List.of(type.getDeclaredFields());
+    } catch (NoClassDefFoundError unusable) {
+      // A session also has the interpreters whose libraries are not installed.
+      return List.of();
+    }
+  }
+
+  private static Interpreter successor(LazyOpenInterpreter old)
+      throws ReflectiveOperationException {
+    Interpreter fresh =
+        old.getInnerInterpreter()
+            .getClass()
+            .getConstructor(Properties.class)
+            .newInstance(old.getProperties());
+    fresh.setClassloaderUrls(old.getClassloaderUrls());
+    fresh.setInterpreterGroup(old.getInterpreterGroup());
+    fresh.setUserName(old.getUserName());
+    // A scheduler has the queued runs, and occupies a thread of a limited pool.
+    Scheduler scheduler = old.getScheduler();
+    return new LazyOpenInterpreter(fresh) {
+      @Override
+      public Scheduler getScheduler() {
+        return scheduler;
+      }
+    };
+  }
+
+  private static String reason(ProcessLauncher child) {
+    Matcher status = STATUS.matcher(String.valueOf(child.getErrorMessage()));
+    String how = "has exited, crashed or was killed";
+    if (status.find()) {
+      how =
+          status.group(1).equals(STATUS_OF_SIGKILL)
+              ? "was killed (SIGKILL), possibly for lack of memory"
+              : "has ended with exit status " + status.group(1);
+    }
+    return ENDED + how + ". Its variables are lost. The next run starts a new one.";
+  }
+}

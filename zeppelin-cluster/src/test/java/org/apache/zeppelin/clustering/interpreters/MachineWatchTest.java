@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import org.junit.Before;
+import org.junit.Test;
+
+/** Drives the watch with its decisions on a simulated machine of 8,000 MB. */
+public class MachineWatchTest {
+  private static final long MB = 1 << 20;
+
+  private final Metadata metadata = mock(Metadata.class);
+  private final MetadataView view = mock(MetadataView.class);
+  private final Servers servers = mock(Servers.class, RETURNS_DEEP_STUBS);
+  private final LocalInterpreters local = mock(LocalInterpreters.class);
+  private final LocalMachine machine = mock(LocalMachine.class);
+  private final WarmProcesses warm = mock(WarmProcesses.class);
+  private final Map<String, Entry> entries = new HashMap<>();
+  private final Map<LaunchedProcess, Long> megabytes = new HashMap<>();
+  private final List<String> events = new ArrayList<>();
+  private long foreign;
+  private long millis;
+  private long cpuMillis;
+  private MachineWatch watch;
+
+  @Before
+  public void create() {
+    when(servers.id()).thenReturn("host:1");
+    when(servers.session()).thenReturn(Optional.of("session"));
+    when(metadata.local()).thenReturn(view);
+    when(metadata.list(any())).thenThrow(new MetadataException("no majority", null));
+    when(view.get(any()))
+        .thenAnswer(call -> Optional.ofNullable(entries.get(call.<String>getArgument(0))));
+    when(local.launched()).thenAnswer(call -> List.copyOf(megabytes.keySet()));
+    when(machine.capacity()).thenReturn(8_000 * MB);
+    when(machine.available())
+        .thenAnswer(
+            call ->
+                Optional.of((8_000 - megabytes.values().stream().reduce(foreign, Long::sum)) * MB));
+    when(machine.measure(any())).thenAnswer(call -> uses());
+    doAnswer(call -> megabytes.remove(call.<LaunchedProcess>getArgument(0)))
+        .when(machine)
+        .kill(any());
+    watch =
+        new MachineWatch(
+            metadata,
+            servers,
+            local,
+            warm,
+            group -> false,
+            (process, why) -> events.add(process.interpreterGroupId() + ": " + why),
+            0,
+            Runnable::run,
+            () -> millis * 1_000_000);
+    watch.measureWith(
+        machine, new MachineSettings(256 * MB, 0.1), (process, text) -> events.add(text));
+  }
+
+  private Map<Long, ProcessMeter.Use> uses() {
+    Map<Long, ProcessMeter.Use> uses = new HashMap<>();
+    megabytes.forEach(
+        (it, size) -> uses.put(it.pid(), new ProcessMeter.Use(cpuMillis * 1_000_000, size * MB)));
+    return uses;
+  }
+
+  private LaunchedProcess launch(String group, long size) {
+    LaunchedProcess process = new LaunchedProcess(entries.size() + 1L, group);
+    ProcessEntry entry =
+        new ProcessEntry(
+                group, group, group, "ann", "note", ProcessState.RUNNING, "other:1", "session")
+            .setHost("host")
+            .setPid(process.pid());
+    entries.put(Keys.process(group), new Entry().setEpoch(1).setValue(EntryValue.process(entry)));
+    megabytes.put(process, size);
+    return process;
+  }
+
+  private LaunchedProcess launchWarm() {
+    CompareAndSetCommand mark =
+        Iterables.getLast(WarmProcesses.marked(List.of(), "warm", 0, "session")).getCompareAndSet();
+    entries.put(mark.getKey(), new Entry().setEpoch(1).setValue(mark.getValue()));
+    return launch("warm", 100);
+  }
+
+  private void seconds(int count, Runnable each) {
+    for (int i = 0; i < count; i++) {
+      each.run();
+      millis += 1_000;
+      watch.tick();
+    }
+  }
+
+  private void grow(LaunchedProcess process, long by) {
+    megabytes.computeIfPresent(process, (it, size) -> size + by);
+  }
+
+  @Test
+  public void warmProcessesGoFirstAndThenTheOneThatGrowsEvenWithoutACommit() {
+    LaunchedProcess large = launch("large", 6_000);
+    LaunchedProcess greedy = launch("greedy", 0);
+    launchWarm();
+    seconds(20, () -> grow(greedy, 100));
+    assertEquals(
+        List.of(
+            "warm: host had too little memory left",
+            "greedy: it used 1.8 GB of memory, and host had none left"),
+        events);
+    assertEquals(Set.of(large), megabytes.keySet());
+  }
+
+  @Test
+  public void onlyWarmProcessesGoWhenSomethingElseFillsTheMachine() {
+    LaunchedProcess innocent = launch("innocent", 6_000);
+    launchWarm();
+    when(warm.endIfUnused(any(), any())).thenReturn(true);
+    seconds(
+        20,
+        () -> {
+          foreign += 80;
+          grow(innocent, 20);
+        });
+    assertEquals(Set.of(innocent), megabytes.keySet());
+  }
+
+  @Test
+  public void aProcessThatHasStoppedGrowingStays() {
+    LaunchedProcess large = launch("large", 6_730);
+    seconds(10, () -> grow(large, 100));
+    seconds(10, () -> foreign += 20);
+    assertEquals(List.of(), events);
+  }
+
+  @Test
+  public void ofSeveralSlowLeaksTheFastestIsEnded() {
+    LaunchedProcess first = launch("first", 3_000);
+    LaunchedProcess second = launch("second", 3_000);
+    LaunchedProcess third = launch("third", 1_000);
+    seconds(
+        140,
+        () -> {
+          grow(first, 2);
+          grow(second, 2);
+          grow(third, 3);
+        });
+    assertEquals(Set.of(first, second), megabytes.keySet());
+  }
+
+  @Test
+  public void plentifulMemoryNeedsAMeasurementEveryFiveSeconds() {
+    LaunchedProcess process = launch("small", 100);
+    seconds(20, () -> grow(process, 100));
+    verify(machine, times(4)).measure(any());
+    verify(machine).preferAsVictim(process);
+  }
+
+  @Test
+  public void aLimitWarnsFirstAndToleratesOneHighMeasurement() {
+    when(machine.properties("limited")).thenReturn(Map.of(ProcessGauge.LIMIT, "500"));
+    when(machine.properties("invalid")).thenReturn(Map.of(ProcessGauge.LIMIT, "1g"));
+    LaunchedProcess limited = launch("limited", 0);
+    launch("invalid", 2_000);
+    for (long size : new long[] {900, 450, 900, 450, 600, 700}) {
+      seconds(1, () -> megabytes.replace(limited, size));
+    }
+    assertEquals(events.toString(), 2, events.size());
+    assertTrue(events.get(0), events.get(0).startsWith("Interpreter limited uses 900 MB"));
+    assertEquals(
+        "limited: it used 700 MB of memory, and its limit is 500 MB (" + ProcessGauge.LIMIT + ")",
+        events.get(1));
+  }
+
+  @Test
+  public void steadyWorkIsBusyAndAGarbageCollectionIsNot() {
+    ProcessRef ref = new ProcessRef("spark", 1);
+    launch("spark", 100);
+    seconds(29, () -> cpuMillis += 30);
+    seconds(4, () -> cpuMillis += 8_000);
+    seconds(30, () -> assertFalse(watch.isBusy(ref)));
+    seconds(20, () -> cpuMillis += 200);
+    assertTrue(watch.isBusy(ref));
+    assertFalse(watch.isBusy(new ProcessRef("spark", 2)));
+    ServerDetails details = new ServerDetails().setProcesses(Map.of("spark", new ProcessDetails()));
+    watch.addTo(details);
+    assertEquals(
+        new ProcessDetails().setCpuUsed(200).setMemoryUsed(100 * MB),
+        details.getProcesses().get("spark"));
+  }
+
+  @Test
+  public void anOrphanWithASuccessorEndsAsSoonAsTheMetadataIsReadable() {
+    LaunchedProcess orphan = launch("group", 100);
+    entries.get(Keys.process("group")).getValue().getProcess().setPid(99);
+    seconds(2, () -> {});
+    verify(local, never()).end(any());
+    doAnswer(call -> CompletableFuture.completedFuture(List.copyOf(entries.values())))
+        .when(metadata)
+        .list(any());
+    seconds(1, () -> {});
+    verify(local).end(orphan);
+  }
+}
