@@ -82,6 +82,19 @@
       only process. 0: no limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.memory.reserve.mb</name>
+    <value>256</value>
+    <description>Memory, in MB, that interpreter processes must leave free on the machine or in the
+      container; at most a tenth of its memory. The server kills the process that grows into this
+      reserve (docs/sizing.md). 0: only the kernel kills when memory runs out.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.idle.cpu.percent</name>
+    <value>10</value>
+    <description>An interpreter process is not idle while it and its children steadily use this
+      percentage of one core. 0: processor use does not count.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.warm</name>
     <value>true</value>
     <description>Whether interpreters are started before they are needed. false on any server

@@ -9,6 +9,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.Evictions;
 import org.apache.zeppelin.clustering.idle.IdleProcesses;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
+import org.apache.zeppelin.clustering.idle.MemoryNotices;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
@@ -40,6 +41,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingReadiness;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.UnsentRuns;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
@@ -199,6 +201,13 @@ final class MemberInterpreters implements AutoCloseable {
             configured.idle(),
             configured.serverSettings(),
             System::nanoTime);
+    cluster
+        .machine()
+        .measureWith(
+            new ThisMachine(new Machine(configured.ownHost()), local::properties),
+            configured.machine(),
+            new MemoryNotices(idle.records(), cluster.runs().ofProcesses(), services.servers())
+                ::warn);
     cluster.makeRoomWith(
         new Evictions(
             services.metadata(),

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
@@ -297,6 +298,10 @@ final class ParagraphRuns implements ClusterRuns {
       RemoteInterpreterContext context,
       RemoteInterpreterResult answer)
       throws TException {
+    DeadPython.explain(
+        className,
+        answer,
+        () -> member.get().processCalls().replaceDeadPython(client, sessionId, className));
     if (!InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
         || answer.getMsgSize() > 0) {
       return answer;

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterSettings;
+import org.apache.zeppelin.clustering.interpreters.MachineSettings;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.login.LoginSettings;
@@ -77,6 +78,7 @@ public final class ClusterSettings {
   private final WarmSettings warm;
   private final boolean pageFailover;
   private final IdleSettings idle;
+  private final MachineSettings machine;
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
   private final boolean keepOnStop;
@@ -144,6 +146,7 @@ public final class ClusterSettings {
             reader.number("zeppelin.cluster.warm.lead.ms", 90_000, 0),
             reader.number("zeppelin.cluster.warm.timeout.ms", 300_000, 1_000));
     this.idle = PlacementReader.idle(reader);
+    this.machine = PlacementReader.machine(reader);
     this.interpreters =
         new InterpreterSettings(
             reader.number("zeppelin.cluster.start.timeout.ms", 660_000, 1_000),
@@ -346,6 +349,10 @@ public final class ClusterSettings {
 
   public IdleSettings idle() {
     return idle;
+  }
+
+  public MachineSettings machine() {
+    return machine;
   }
 
   public PlacementSettings placement() {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import org.apache.zeppelin.clustering.idle.IdleSettings;
+import org.apache.zeppelin.clustering.interpreters.MachineSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 
@@ -33,5 +34,11 @@ final class PlacementReader {
         reader.number("zeppelin.cluster.idle.notice.ms", 900_000, 0),
         reader.number("zeppelin.cluster.idle.check.ms", 5_000, 100),
         (long) reader.whole(IdleSettings.BUDGET, 0, 0) << 20);
+  }
+
+  static MachineSettings machine(SettingReader reader) {
+    return new MachineSettings(
+        (long) reader.whole("zeppelin.cluster.memory.reserve.mb", 256, 0) << 20,
+        reader.whole("zeppelin.cluster.idle.cpu.percent", 10, 0) / 100.0);
   }
 }

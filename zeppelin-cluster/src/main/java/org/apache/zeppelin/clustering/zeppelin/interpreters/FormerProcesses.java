@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
+import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
@@ -217,6 +218,20 @@ public final class FormerProcesses {
    */
   Map<String, String> recordParagraphs(RemoteInterpreterService.Client client, String sender) {
     return load(client, ReceivedParagraphs.class, sender, "", "");
+  }
+
+  /** Returns the answer of {@link DeadPython}. */
+  String replaceDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    StringBuilder answer = new StringBuilder();
+    load(
+        client,
+        DeadPython.class,
+        APPLICATION + "-" + UUID.randomUUID(),
+        sessionId,
+        className,
+        answer::append);
+    return answer.toString();
   }
 
   /** Returns an answer of {@link ReceivedParagraphs}; any other text if the process has none. */

@@ -26,6 +26,7 @@ import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,6 +161,12 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
   public String askReceived(RunningProcess process, String mark, String paragraphId) {
     return links.call(process, client -> former.askReceived(client, mark, paragraphId));
+  }
+
+  /** See {@link FormerProcesses#replaceDeadPython}. */
+  public String replaceDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    return former.replaceDeadPython(client, sessionId, className);
   }
 
   private static void requireLoaded(Map<String, String> failures) throws IOException {

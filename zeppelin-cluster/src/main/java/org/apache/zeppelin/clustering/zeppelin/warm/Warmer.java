@@ -26,9 +26,9 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
+import org.apache.zeppelin.clustering.servers.MachineReports;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.warm.Admission;
 import org.apache.zeppelin.clustering.warm.Wish;
@@ -144,20 +144,16 @@ final class Warmer {
 
   private Collection<Admission.Machine> machines(
       ClusterView view, Map<String, String> hosts, List<ServerLoad> loads) {
-    Map<String, ProcessDetails> measured = new HashMap<>();
-    loads.stream()
-        .filter(load -> load.isSetDetails() && load.getDetails().isSetProcesses())
-        .forEach(load -> measured.putAll(load.getDetails().getProcesses()));
+    MachineReports reports = new MachineReports(loads);
     Map<String, Long> warmBytes = new HashMap<>();
     for (Entry entry : WarmProcesses.unused(view.metadata())) {
       ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details = measured.get(process.getInterpreterGroupId());
       // A measurement can be older than the warm-up.
       long bytes =
           Math.max(
               expectedBytes.applyAsLong(process.getSettingId()),
-              details == null ? 0 : details.getMemoryUsed());
-      warmBytes.merge(hosts.get(process.getManager()), bytes, Long::sum);
+              reports.details(entry).getMemoryUsed());
+      warmBytes.merge(hosts.get(reports.countsFor(entry)), bytes, Long::sum);
     }
     Map<String, Admission.Machine> machines = new HashMap<>();
     for (ServerView server : view.servers()) {
