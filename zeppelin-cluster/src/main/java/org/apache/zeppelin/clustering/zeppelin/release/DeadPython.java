@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +48,9 @@ public final class DeadPython extends Application {
   private static final Pattern STATUS = Pattern.compile("Exit value: ([0-9]+)");
   private static final String STATUS_OF_SIGKILL = "137";
 
+  /** The script between the JVM and an IPython kernel ends up to 5 s after the kernel. */
+  private static final int KERNEL_WAIT_SECONDS = 8;
+
   /**
    * @param context has the session in place of a note, and the class in place of a paragraph
    */
@@ -54,7 +59,7 @@ public final class DeadPython extends Application {
   }
 
   /**
-   * Called on a server with the answer to a run. Adds the reason if Python has ended.
+   * Called on a server with the answer to a run. Adds the reason if Python has ended. Blocks.
    *
    * @param ask loads this class in the process, and returns the message with which it was unloaded
    */
@@ -65,10 +70,16 @@ public final class DeadPython extends Application {
         || className.contains("Flink")) {
       return;
     }
+    boolean kernelEnded = says(answer, "Ipython kernel has been stopped");
     // Zeppelin's sentence is missing if the run before has failed too, and in IPySpark.
-    if (says(answer, "is abnormally exited")
+    if (kernelEnded
+        || says(answer, "is abnormally exited")
         || (PYTHON.matcher(className).matches() && !says(answer, "Traceback"))) {
       String reason = ask.get();
+      for (int i = 0; kernelEnded && reason.isEmpty() && i < KERNEL_WAIT_SECONDS; i++) {
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+        reason = ask.get();
+      }
       if (reason.startsWith(ENDED)) {
         answer.addToMsg(
             new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), reason));
