@@ -62,13 +62,14 @@ public final class SilentProcesses implements ProcessUse.Patience {
               "Interpreter %s on machine %s does not answer. Wait, or restart the interpreter",
               interpreter, machine));
     }
-    CurrentParagraph.Notice notice = show(run, process.get());
+
     Interpreter used = run.getInterpreter();
     boolean unsent = current.waitsUnsent();
     if (unsent) {
       // Otherwise, a user who cancels the run would call the process.
       run.setInterpreter(null);
     }
+    CurrentParagraph.Notice notice = show(run, process.get());
     try {
       while (silent(ref).isPresent()) {
         if (current.hasStopped()) {
