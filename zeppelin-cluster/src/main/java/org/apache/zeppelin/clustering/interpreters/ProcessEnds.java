@@ -55,6 +55,7 @@ public final class ProcessEnds {
   private static final int MOST_REASON_CHARS = 1_000;
   private static final int MOST_GROUP_BYTES = Keys.MAX_KEY_BYTES - 32;
 
+  private static final String AFRESH = " has started afresh, without its earlier variables.";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ENGLISH);
 
@@ -98,8 +99,7 @@ public final class ProcessEnds {
     earlier.ifPresent(untold -> notes.addAll(untold.getNoteIds()));
     String text =
         String.format(
-            "Interpreter %s has started afresh, without its earlier variables. Its process ended at"
-                + " %s: %s.",
+            "Interpreter %s" + AFRESH + " Its process ended at %s: %s.",
             ended.getSettingName(),
             TIME.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault())),
             Ascii.truncate(Words.printable(reason), MOST_REASON_CHARS, ".."));
@@ -170,6 +170,11 @@ public final class ProcessEnds {
       LOGGER.info("Reason of a new process not recorded as told process={}", process, e);
     }
     return Optional.ofNullable(reason.get());
+  }
+
+  /** True for a text of {@link #takeReason}, as opposed to the output of a paragraph. */
+  public static boolean isReason(String text) {
+    return text.startsWith("Interpreter ") && text.contains(AFRESH);
   }
 
   /** Adds the notes and users that are recorded for the process. */

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
@@ -447,6 +448,7 @@ final class ZeppelinRun implements LocalRun {
         texts.add(text);
       }
     }
+    texts.removeIf(ProcessEnds::isReason);
     if (texts.isEmpty()) {
       texts.add(Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed"));
     }

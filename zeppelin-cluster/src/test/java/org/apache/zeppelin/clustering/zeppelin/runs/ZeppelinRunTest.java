@@ -59,6 +59,19 @@ public class ZeppelinRunTest {
     assertEquals("KeyError: 1", run(note, Run.Trigger.REST).recordedError(paragraph));
   }
 
+  @Test
+  public void theReasonForLostVariablesIsNotTheError() {
+    Note note = mock(Note.class);
+    Paragraph paragraph = failed(note);
+    paragraph
+        .getReturn()
+        .add(
+            InterpreterResult.Type.TEXT,
+            "Interpreter python has started afresh, without its earlier variables. Its process"
+                + " ended at 2026-03-01 03:03:04 CET: it was restarted.");
+    assertEquals("KeyError: salary", run(note, Run.Trigger.REST).recordedError(paragraph));
+  }
+
   private static Paragraph failed(Note note) {
     Paragraph paragraph = new Paragraph("p", note, null);
     paragraph.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
