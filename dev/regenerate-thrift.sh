@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Generates the Java classes of the wire protocol again, after a change of a .thrift file.
+# With --check, compares both with their digests from the last generation; that needs no compiler.
 
 set -euo pipefail
 
@@ -11,6 +12,22 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 wanted=0.25.0
 sources=$root/zeppelin-cluster-thrift/src/main/thrift
 target=$root/zeppelin-cluster-thrift/src/main/java
+recorded=$root/zeppelin-cluster-thrift/generated.sha256
+
+digests() (
+  cd -- "$root/zeppelin-cluster-thrift"
+  find src/main -type f \( -name '*.thrift' -o -path '*/wire/*.java' \) -print0 |
+    LC_ALL=C sort -z | xargs -0 sha256sum
+)
+
+if [[ $* == --check ]]; then
+  difference=$(digests | diff -- "$recorded" -) ||
+    fail "the generated classes do not match the .thrift files: run dev/regenerate-thrift.sh, and" \
+      "commit its result. Changed since it last ran:" \
+      $'\n'"$(awk '/^[<>]/ { print $3 }' <<<"$difference" | sort -u)"
+  exit
+fi
+(($# == 0)) || fail "usage: dev/regenerate-thrift.sh [--check]"
 
 command -v thrift >/dev/null ||
   fail "thrift is not on the PATH: install the Apache Thrift compiler $wanted, the release of libthrift in pom.xml"
@@ -33,4 +50,5 @@ done
 mkdir -p -- "$target"
 find "$target" -type d -name wire -prune -exec rm -rf -- {} +
 cp -R -- "$fresh/." "$target/"
+digests >"$recorded"
 say "generated $(find "$target" -name '*.java' | wc -l) classes in ${target#"$root/"}"
