@@ -410,7 +410,7 @@ public class DisturbedRunsIT {
         expect(
             where + ", " + field + " of paragraph " + (i + 1),
             plain.get(i).getAsJsonObject().get(field),
-            paragraph.get(field));
+            ResultMessages.withOutputOnly(paragraph).get(field));
       }
     }
   }

@@ -137,10 +137,11 @@ public class IdleProcessesIT {
         assertEquals("hi", messages.get(0));
         reasons.addAll(messages.subList(1, messages.size()));
       }
+      reasons.replaceAll(reason -> reason.replaceFirst(" at .*?: ", " at TIME: "));
       assertEquals(
           List.of(
               "Interpreter forgotten has started afresh, without its earlier variables. Its process"
-                  + " was stopped after 3 s without use."),
+                  + " ended at TIME: it was stopped after 3 s without use."),
           reasons);
     }
 

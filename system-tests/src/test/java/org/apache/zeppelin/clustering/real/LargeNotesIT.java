@@ -115,7 +115,7 @@ public class LargeNotesIT {
     long chars = 0;
     for (JsonObject paragraph : paragraphs(note)) {
       if (paragraph.has("results") && paragraph.getAsJsonObject("results").has("msg")) {
-        for (JsonElement message : paragraph.getAsJsonObject("results").getAsJsonArray("msg")) {
+        for (JsonElement message : ResultMessages.output(paragraph.getAsJsonObject("results"))) {
           chars += message.getAsJsonObject().get("data").getAsString().length();
         }
       }

@@ -317,7 +317,7 @@ final class NoteOperations {
         only(note, "path", "config", "noteParams", "defaultInterpreterGroup", "angularObjects"));
     JsonArray all = new JsonArray();
     for (JsonElement each : note.getAsJsonArray("paragraphs")) {
-      JsonObject whole = each.getAsJsonObject();
+      JsonObject whole = ResultMessages.withOutputOnly(each.getAsJsonObject());
       JsonObject paragraph =
           only(whole, "id", "title", "text", "config", "settings", "results", "status");
       // Their status changes in the background.

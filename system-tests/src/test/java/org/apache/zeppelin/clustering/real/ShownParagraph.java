@@ -77,7 +77,7 @@ final class ShownParagraph {
   private static Map<Integer, String> messagesOf(JsonObject paragraph) {
     Map<Integer, String> all = new TreeMap<>();
     if (paragraph.has("results")) {
-      for (JsonElement each : paragraph.getAsJsonObject("results").getAsJsonArray("msg")) {
+      for (JsonElement each : ResultMessages.output(paragraph.getAsJsonObject("results"))) {
         all.put(all.size(), message(each.getAsJsonObject()));
       }
     }

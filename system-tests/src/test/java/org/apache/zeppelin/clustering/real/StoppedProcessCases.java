@@ -76,6 +76,44 @@ public class StoppedProcessCases {
   }
 
   @Test
+  public void theNextResultOfEachNoteSaysWhenAndWhyTheProcessHasEnded() throws Exception {
+    List<String> notes = List.of(cluster.note(1, "told/1"), cluster.note(2, "told/2"));
+    for (String note : notes) {
+      echo(note).success();
+    }
+
+    cluster.put(3, "/interpreter/setting/restart/" + SETTING, null);
+    assertToldOnce(notes, "restarted");
+
+    cluster.changeSetting(3, SETTING, it -> RealCluster.setProperty(it, "changed", "yes"));
+    assertToldOnce(notes, "setting was changed");
+
+    ProcessHandle.of(cluster.process(1, SETTING).get("pid").getAsLong())
+        .orElseThrow()
+        .destroyForcibly();
+    assertToldOnce(notes, "crashed|killed|unexpectedly");
+  }
+
+  private static RealCluster.Outcome echo(String note) throws Exception {
+    return cluster.run(3, note, cluster.paragraph(3, note, "%sample echo hi"));
+  }
+
+  private static void assertToldOnce(List<String> notes, String cause) throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      cluster.await("the process is removed", () -> cluster.processes(asked), List::isEmpty);
+    }
+    for (String note : notes) {
+      RealCluster.Outcome first = echo(note);
+      assertEquals("hi", first.success());
+      assertTrue(
+          first.toString(),
+          first.afresh.matches(".* ended at [0-9-]{10} [0-9:]{8} \\S+: .*(" + cause + ").*"));
+      assertEquals("", echo(note).afresh);
+    }
+  }
+
+  @Test
   public void restartOnAnyServerStopsTheProcessForAll() throws Exception {
     String before = cluster.run(1, "%sample pid").success();
     cluster.run(2, "%sample pid").success();

@@ -100,7 +100,7 @@ public class StreamingCases {
 
   private static String savedOutput(int server, String note, String paragraph) throws Exception {
     JsonObject results = cluster.paragraphOf(server, note, paragraph).getAsJsonObject("results");
-    JsonArray messages = results.getAsJsonArray("msg");
+    JsonArray messages = ResultMessages.output(results);
     assertEquals(messages.toString(), 1, messages.size());
     return messages.get(0).getAsJsonObject().get("data").getAsString();
   }

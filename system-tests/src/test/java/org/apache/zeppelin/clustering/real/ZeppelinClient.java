@@ -67,16 +67,15 @@ class ZeppelinClient extends RestClient {
     JsonElement answer = post(server, "/notebook/run/" + noteId + "/" + paragraphId, null);
     if (answer == null) {
       // Zeppelin returns no body if the run has no result because its process was lost.
-      return new Outcome("ERROR", "", logs);
+      return new Outcome("ERROR", "", "", logs);
     }
     JsonObject body = answer.getAsJsonObject();
     StringBuilder text = new StringBuilder();
-    if (body.has("msg")) {
-      for (JsonElement message : body.getAsJsonArray("msg")) {
-        text.append(message.getAsJsonObject().get("data").getAsString());
-      }
+    for (JsonElement message : ResultMessages.output(body)) {
+      text.append(message.getAsJsonObject().get("data").getAsString());
     }
-    return new Outcome(body.get("code").getAsString(), text.toString(), logs);
+    return new Outcome(
+        body.get("code").getAsString(), text.toString(), ResultMessages.afresh(body), logs);
   }
 
   /** The ids of the paragraphs in the note, as the server returns them. */
@@ -277,12 +276,17 @@ class ZeppelinClient extends RestClient {
   static final class Outcome {
     final String code;
     final String text;
+
+    /** When and why the former process has ended; usually empty. Not part of {@link #text}. */
+    final String afresh;
+
     private final Supplier<String> logs;
 
-    private Outcome(String code, String text, Supplier<String> logs) {
+    private Outcome(String code, String text, String afresh, Supplier<String> logs) {
       this.logs = logs;
       this.code = code;
       this.text = text;
+      this.afresh = afresh;
     }
 
     /** The trimmed output. Fails if the run did not succeed. */
@@ -295,7 +299,7 @@ class ZeppelinClient extends RestClient {
 
     @Override
     public String toString() {
-      return code + ": " + text;
+      return code + ": " + text + afresh;
     }
   }
 }

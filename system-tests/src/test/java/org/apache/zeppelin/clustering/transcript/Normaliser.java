@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.real.ResultMessages;
 
 /**
  * Replaces everything in answers and messages that differs between two runs of the same script,
@@ -68,6 +69,10 @@ final class Normaliser {
     Map<String, JsonElement> sorted = new TreeMap<>();
     for (Map.Entry<String, JsonElement> entry : object.entrySet()) {
       sorted.put(entry.getKey(), entry.getValue());
+    }
+    // A plain Zeppelin does not say why variables are lost.
+    if (!ResultMessages.afresh(object).isEmpty()) {
+      sorted.put("msg", ResultMessages.output(object));
     }
     if (Rules.isCancelled(object)) {
       sorted.put("status", new JsonPrimitive(Rules.CANCELLED));

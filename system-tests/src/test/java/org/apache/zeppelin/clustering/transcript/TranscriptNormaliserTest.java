@@ -23,6 +23,15 @@ public class TranscriptNormaliserTest {
   }
 
   @Test
+  public void theReasonForLostVariablesIsIgnoredOnlyAsTheLastMessage() {
+    String reason =
+        "{'data':'Interpreter a has started afresh, without its earlier variables. Why.'}";
+    assertEquals("{'msg':[{'data':'1'}]}", normal("{'msg':[{'data':'1'}," + reason + "]}"));
+    String first = "{'msg':[" + reason + ",{'data':'1'}]}";
+    assertEquals(first, normal(first));
+  }
+
+  @Test
   public void idsAreNumberedByFirstAppearance() {
     assertEquals(
         "['<note-1>','<note-2>','<note-1>']", normal("['2N9RHNPDZ','2N855HP7C','2N9RHNPDZ']"));
