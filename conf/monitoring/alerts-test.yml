@@ -190,3 +190,21 @@ tests:
               description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
       - eval_time: 110m
         alertname: ZeppelinScheduledRunsFail
+
+  - name: a disk that hangs for a moment, and later for 5 min
+    interval: 1m
+    input_series:
+      - series: zeppelin_cluster_disk_hanging{job="zeppelin", instance="a", disk="notes"}
+        values: 0 1 0 0 1x4 0x5
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ZeppelinDiskHangs
+      - eval_time: 6m
+        alertname: ZeppelinDiskHangs
+        exp_alerts:
+          - exp_labels: {severity: critical, job: zeppelin, instance: a, disk: notes}
+            exp_annotations:
+              summary: The disk with the notes of Zeppelin server a hangs
+              description: Check the disk of zeppelin.cluster.dir, and the log of the kernel.
+      - eval_time: 10m
+        alertname: ZeppelinDiskHangs

@@ -34,6 +34,15 @@ groups:
           summary: If one more server fails, the Zeppelin cluster stops
           description: Start the missing servers, or remove them from the cluster.
 
+      - alert: ZeppelinDiskHangs
+        expr: zeppelin_cluster_disk_hanging == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The disk with the {{ $labels.disk }} of Zeppelin server {{ $labels.instance }} hangs
+          description: Check the disk of zeppelin.cluster.dir, and the log of the kernel.
+
       - alert: ZeppelinStartsFail
         expr: sum by (job) (increase(zeppelin_cluster_process_start_failures_total[15m])) >= 3
         labels:

@@ -23,6 +23,7 @@ public final class MetadataSettings {
   private int electionTimeoutMaxMillis = 1000;
   private int requestTimeoutMillis = 10_000;
   private int attemptTimeoutMillis = 3_000;
+  private int diskTimeoutMillis = 5_000;
   private int snapshotThreshold = 10_000;
   private int maxMessageBytes = 8 * 1024 * 1024;
   private int maxVoters = Membership.MAX_VOTERS;
@@ -92,6 +93,10 @@ public final class MetadataSettings {
 
   public int attemptTimeoutMillis() {
     return attemptTimeoutMillis;
+  }
+
+  public int diskTimeoutMillis() {
+    return diskTimeoutMillis;
   }
 
   public int snapshotThreshold() {
@@ -195,6 +200,12 @@ public final class MetadataSettings {
      */
     public Builder attemptTimeoutMillis(int value) {
       settings.attemptTimeoutMillis = value;
+      return this;
+    }
+
+    /** Default 5000. A disk hangs if a small write with fsync takes this long. */
+    public Builder diskTimeoutMillis(int value) {
+      settings.diskTimeoutMillis = value;
       return this;
     }
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** State of the Raft group as seen by one server. Immutable. */
@@ -13,6 +14,7 @@ public final class MetadataStatus {
   private final Membership members;
   private final List<String> missing;
   private final List<String> foreign;
+  private final Map<String, DiskState> disks;
 
   public MetadataStatus(
       Optional<String> leader,
@@ -21,6 +23,18 @@ public final class MetadataStatus {
       Membership members,
       List<String> missing,
       List<String> foreign) {
+    this(leader, term, leading, members, missing, foreign, Map.of());
+  }
+
+  public MetadataStatus(
+      Optional<String> leader,
+      long term,
+      boolean leading,
+      Membership members,
+      List<String> missing,
+      List<String> foreign,
+      Map<String, DiskState> disks) {
+    this.disks = Map.copyOf(disks);
     this.foreign = List.copyOf(foreign);
     this.leader = leader;
     this.term = term;
@@ -63,14 +77,25 @@ public final class MetadataStatus {
     return foreign;
   }
 
+  /** The slow and hanging disks of this server and of those that it can reach, by server. */
+  public Map<String, DiskState> disks() {
+    return disks;
+  }
+
+  /** False if the server is missing, or if one of its disks hangs. */
+  public boolean works(String server) {
+    return !missing.contains(server) && !disks.getOrDefault(server, DiskState.WORKING).hangs();
+  }
+
   /** True if this server can reach enough voters to commit. It counts itself. */
   public boolean majority() {
     return reachableVoters() >= members.majority();
   }
 
-  /** Number of reachable voters that can fail before nothing can be committed any more. */
+  /** Number of working voters that can fail before nothing can be committed any more. */
   public int toleratedFailures() {
-    return Math.max(0, reachableVoters() - members.majority());
+    return Math.max(
+        0, (int) members.voters().stream().filter(this::works).count() - members.majority());
   }
 
   private int reachableVoters() {

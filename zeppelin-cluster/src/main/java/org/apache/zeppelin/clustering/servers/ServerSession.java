@@ -16,6 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -69,6 +70,7 @@ final class ServerSession implements AutoCloseable {
 
   private volatile Optional<String> problem = Optional.empty();
   private volatile boolean closed;
+  private volatile Supplier<DiskState> disk = () -> DiskState.WORKING;
   private Watch watch;
 
   ServerSession(
@@ -133,7 +135,38 @@ final class ServerSession implements AutoCloseable {
     DaemonThreads.offer(loop, task);
   }
 
+  void follow(Supplier<DiskState> state) {
+    disk = state;
+  }
+
+  /** Why this server keeps no session, for everybody to read; empty if it does. */
+  Optional<String> withdrawal() {
+    return Optional.of(disk.get())
+        .filter(DiskState::withdrawn)
+        .map(state -> "its disk with the " + state.content() + " hangs");
+  }
+
+  /**
+   * Ends the session before its timeout. Writes to a shared storage that have begun get the same
+   * time as after the end of a lease. If the commit fails, the timeout applies.
+   */
+  private void withdraw(String session, String reason) {
+    lost(session, reason);
+    Command expire = Command.expireSession(new ExpireSessionCommand(session, reason));
+    DaemonThreads.offer(
+        loop,
+        () -> SafeCall.start(() -> metadata.commit(List.of(expire))),
+        (long) (settings.sessionTimeoutNanos() * (1 - ServerLease.USABLE)),
+        TimeUnit.NANOSECONDS);
+  }
+
   private void tick() {
+    Optional<String> withdrawal = withdrawal();
+    if (withdrawal.isPresent()) {
+      lease.current().ifPresent(session -> withdraw(session, withdrawal.get()));
+      problem = withdrawal;
+      return;
+    }
     noticeLapse();
     long now = nanoTicker.getAsLong();
     if (opening || mourning || now - nextTryNanos < 0) {

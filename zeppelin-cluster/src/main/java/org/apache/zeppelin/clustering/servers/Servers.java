@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -148,7 +149,20 @@ public final class Servers implements AutoCloseable {
    * @param storesNotes false until a new cluster can save notes
    */
   public Optional<String> unready(boolean storesNotes) {
-    return Readiness.obstacle(session.state(), drain.present().isPresent(), storesNotes);
+    return session
+        .withdrawal()
+        .map(why -> "This server leaves its work to the others: " + why)
+        .or(() -> Readiness.obstacle(session.state(), drain.present().isPresent(), storesNotes));
+  }
+
+  /**
+   * This server keeps no session while it is {@link DiskState#withdrawn}, so others take over its
+   * notes and processes.
+   *
+   * @param disk must not block
+   */
+  public void followDisk(Supplier<DiskState> disk) {
+    session.follow(disk);
   }
 
   /** Returns why there is no usable session, for people; empty if there is no problem. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
@@ -34,15 +35,23 @@ final class Health {
    * @param installation the statements of {@link InstallHealth}
    */
   static List<Statement> of(HealthInput cluster, List<Statement> installation) {
+    List<Statement> statements = new ArrayList<>();
+    cluster.disks.forEach((server, disk) -> statements.add(waitsForDisk(cluster, server, disk)));
     if (!cluster.majority) {
       // Everything else is out of date.
-      return List.of(noMajority(cluster));
+      if (!cluster.disks.getOrDefault(cluster.answering, DiskState.WORKING).withdrawn()) {
+        statements.add(noMajority(cluster));
+      }
+      statements.sort(Comparator.comparing(Statement::level));
+      return statements;
     }
-    List<String> silent = names(cluster, server -> !server.answers);
+    List<String> silent = names(cluster, server -> !server.answers && !cluster.hangs(server));
     if (isNew(cluster.servers)) {
-      return List.of(firstStart(silent));
+      statements.add(firstStart(silent));
+      statements.sort(Comparator.comparing(Statement::level));
+      return statements;
     }
-    List<Statement> statements = new ArrayList<>(notes(cluster.servers));
+    statements.addAll(notes(cluster.servers));
     statements.addAll(disks(cluster.servers));
     if (!silent.isEmpty()) {
       statements.add(silent(cluster, silent));
@@ -75,6 +84,39 @@ final class Health {
         "Stop the servers with the other data, move their zeppelin.cluster.dir aside, and start them"
             + " with the zeppelin.cluster.addr of the cluster that you keep.",
         "If that cluster has lost its majority, run 'zeppelin-cluster recover' on a survivor first.");
+  }
+
+  private static Statement waitsForDisk(HealthInput cluster, String server, DiskState disk) {
+    String subject = "The disk with the " + disk.content() + " of " + server;
+    String check =
+        "Check the disk of " + disk.directory() + " on " + server + ", and the log of the kernel.";
+    if (!disk.hangs()) {
+      return Statement.of(
+          Level.WARNING,
+          subject + " is slow.",
+          "Edits and runs can take several seconds, or fail.",
+          check);
+    }
+    Level level = Level.ERROR;
+    String effect;
+    if (!disk.withdrawn()) {
+      effect = "Edits and runs wait or fail: too few other servers have a faster disk.";
+    } else if (server.equals(cluster.answering)) {
+      effect = "Users of " + server + " cannot edit, run or log in. Use another server.";
+    } else {
+      level = Level.WARNING;
+      effect =
+          "The other servers take over its notes and interpreter processes."
+              + (writersToSpare(cluster) == 0
+                  ? " If another server with a vote fails, " + STOPS
+                  : "");
+    }
+    return Statement.of(
+        level,
+        subject + " hangs.",
+        effect,
+        check,
+        "When the disk works again, " + server + " resumes by itself.");
   }
 
   private static Statement well(HealthInput cluster) {
@@ -117,11 +159,13 @@ final class Health {
     return Statement.of(
         Level.WARNING,
         names + (silent.size() == 1 ? " does not answer." : " do not answer."),
-        "Work goes on with "
-            + Words.names(working, "and")
-            + ". "
-            + next
-            + (spare(cluster) <= 0 ? STOPS : "work still goes on."),
+        writersToSpare(cluster) < 0 && !cluster.disks.isEmpty()
+            ? "Too few of the other servers have a working disk."
+            : "Work goes on with "
+                + Words.names(working, "and")
+                + ". "
+                + next
+                + (writersToSpare(cluster) <= 0 ? STOPS : "work still goes on."),
         "Start Zeppelin on " + names + ". If you cannot, check the machine and its network.",
         "If a server will not come back, add another one, then remove it from the cluster.");
   }
@@ -219,6 +263,11 @@ final class Health {
   private static int spare(HealthInput cluster) {
     int majority = voters(cluster, any -> true) / 2 + 1;
     return voters(cluster, server -> server.answers) - majority;
+  }
+
+  /** Like {@link #spare}, but a voter with a hanging disk counts as failed. */
+  private static int writersToSpare(HealthInput cluster) {
+    return spare(cluster) - voters(cluster, server -> server.answers && cluster.hangs(server));
   }
 
   private static int voters(HealthInput cluster, Predicate<Server> which) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -27,6 +30,9 @@ final class HealthInput {
   final boolean majority;
   final Optional<Duration> silence;
 
+  /** The slow and hanging disks, by the name of their server. */
+  final Map<String, DiskState> disks;
+
   /**
    * @param answering name of the server that answers
    * @param servers all members
@@ -35,10 +41,34 @@ final class HealthInput {
    */
   HealthInput(
       String answering, List<Server> servers, boolean majority, Optional<Duration> silence) {
+    this(answering, servers, majority, silence, Map.of());
+  }
+
+  private HealthInput(
+      String answering,
+      List<Server> servers,
+      boolean majority,
+      Optional<Duration> silence,
+      Map<String, DiskState> disks) {
+    this.disks = disks;
     this.answering = answering;
     this.servers = List.copyOf(servers);
     this.majority = majority;
     this.silence = silence;
+  }
+
+  /**
+   * @param byId the slow and hanging disks
+   * @param name returns the name of a server for its id
+   */
+  HealthInput withDisks(Map<String, DiskState> byId, UnaryOperator<String> name) {
+    Map<String, DiskState> named = new TreeMap<>();
+    byId.forEach((id, disk) -> named.put(name.apply(id), disk));
+    return new HealthInput(answering, servers, majority, silence, named);
+  }
+
+  boolean hangs(Server server) {
+    return disks.getOrDefault(server.name, DiskState.WORKING).hangs();
   }
 
   /**

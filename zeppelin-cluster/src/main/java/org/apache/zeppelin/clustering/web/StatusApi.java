@@ -176,7 +176,14 @@ public final class StatusApi {
         new ArrayList<>(
             Health.of(
                 HealthInput.of(
-                    status, servers.id(), names, raft.members(), unreachable, drainWaitMillis, now),
+                        status,
+                        servers.id(),
+                        names,
+                        raft.members(),
+                        unreachable,
+                        drainWaitMillis,
+                        now)
+                    .withDisks(raft.disks(), id -> names.getOrDefault(id, "a former member")),
                 install.of(status.metadata(), members)));
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =

@@ -6,6 +6,9 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +19,11 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -25,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.junit.After;
@@ -127,6 +134,31 @@ public class ServersTest {
     cluster.elect(B);
     eventually(
         () -> all.get(0).status().loads().stream().anyMatch(load -> load.getCpuSamplesSize() >= 5));
+  }
+
+  @Test
+  public void aWithdrawnServerHasNoSession() throws Exception {
+    AtomicReference<DiskState> disk = new AtomicReference<>(DiskState.WORKING);
+    // Nobody checks the sessions, so only the server can end its own.
+    LeaderDuties leader = mock(LeaderDuties.class);
+    when(leader.answer(any(), any())).thenReturn(LeaderMessages.write(new HeartbeatReply(true)));
+    FakeMetadata own = cluster.join(A, leader);
+    Servers a = servers(A, own, QUICK);
+    toClose.add(a);
+    a.followDisk(disk::get);
+    cluster.elect(A);
+    a.start();
+    eventually(() -> a.session().isPresent());
+
+    disk.set(new DiskState(DiskState.Level.WITHDRAWN, 5_000, DiskState.NOTES, "/data"));
+    eventually(() -> own.local().sessions().isEmpty());
+    assertEquals(Optional.empty(), a.session());
+    assertEquals(
+        Optional.of("This server leaves its work to the others: its disk with the notes hangs"),
+        a.unready(true));
+
+    disk.set(new DiskState(DiskState.Level.HANGING, 9_000, DiskState.NOTES, "/data"));
+    eventually(() -> a.unready(true).isEmpty());
   }
 
   private SessionListener recorder() {

@@ -2,13 +2,16 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
@@ -74,6 +77,40 @@ public class HealthTest {
     List<Statement> health = health(all);
     assertEquals(1, health.size());
     assertStatement(health.get(0), "ok", title, effect);
+  }
+
+  private static Statement onlyStatement(
+      String sick, DiskState.Level level, boolean majority, Server... servers) {
+    DiskState disk = new DiskState(level, 5_000, DiskState.NOTES, "/data/notes");
+    List<Statement> all =
+        Health.of(
+            new HealthInput("host1", List.of(servers), majority, Optional.empty())
+                .withDisks(Map.of(sick, disk), id -> id),
+            List.of());
+    assertEquals(1, all.size());
+    assertTrue(all.get(0).steps.get(0).contains("/data/notes on " + sick));
+    return all.get(0);
+  }
+
+  @Test
+  public void aSlowOrHangingDiskIsNamed() {
+    assertStatement(
+        onlyStatement("host2", DiskState.Level.SLOW, true, up(1), up(2)),
+        "warning",
+        "The disk with the notes of host2 is slow.",
+        "Edits and runs can take several seconds, or fail.");
+    assertStatement(
+        onlyStatement("host2", DiskState.Level.WITHDRAWN, true, up(1), down(2), up(3)),
+        "warning",
+        "The disk with the notes of host2 hangs.",
+        "The other servers take over its notes and interpreter processes. If another server with a"
+            + " vote fails, nobody can save or run anything.");
+    assertStatement(
+        onlyStatement("host1", DiskState.Level.WITHDRAWN, false, up(1), up(2), up(3)),
+        "error",
+        "The disk with the notes of host1 hangs.",
+        "Users of host1 cannot edit, run or log in. Use another server.");
+    assertEquals("error", onlyStatement("host1", DiskState.Level.HANGING, true, up(1)).level);
   }
 
   @Test

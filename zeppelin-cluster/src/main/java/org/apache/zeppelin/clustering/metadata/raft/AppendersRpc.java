@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -32,15 +34,25 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 public final class AppendersRpc implements RpcType {
 
   private static final String APPENDERS = "zeppelin.cluster.appenders";
+  private static final String WITHDRAWN = "zeppelin.cluster.withdrawn";
   private static final String TLS = "zeppelin.cluster.tls";
   private static final String IDENTITY = "zeppelin.cluster.identity";
 
   /** Ratis creates this object by its class name. */
   public AppendersRpc() {}
 
-  /** Configures a Ratis server to register its log appenders in {@code appenders}. */
+  /**
+   * Configures a Ratis server to register its log appenders in {@code appenders}.
+   *
+   * @param withdrawn while true, the server sends no entries, heartbeats and requests for votes
+   */
   static void use(
-      RaftProperties properties, Parameters parameters, Appenders appenders, OwnIdentity identity) {
+      RaftProperties properties,
+      Parameters parameters,
+      Appenders appenders,
+      OwnIdentity identity,
+      BooleanSupplier withdrawn) {
+    parameters.put(WITHDRAWN, withdrawn, BooleanSupplier.class);
     parameters.put(IDENTITY, identity, OwnIdentity.class);
     properties.set(RaftConfigKeys.Rpc.TYPE_KEY, AppendersRpc.class.getName());
     parameters.put(APPENDERS, appenders, Appenders.class);
@@ -65,11 +77,13 @@ public final class AppendersRpc implements RpcType {
     private final Parameters parameters;
     private final Appenders appenders;
     private final OwnIdentity identity;
+    private final BooleanSupplier withdrawn;
     private volatile GrpcServicesImpl services;
 
     private Factory(Parameters parameters) {
       super(parameters);
       this.parameters = parameters;
+      this.withdrawn = parameters.getNonNull(WITHDRAWN, BooleanSupplier.class);
       this.appenders = parameters.getNonNull(APPENDERS, Appenders.class);
       this.identity = parameters.getNonNull(IDENTITY, OwnIdentity.class);
     }
@@ -91,6 +105,9 @@ public final class AppendersRpc implements RpcType {
     }
 
     private Object call(Method method, Object[] arguments) throws Throwable {
+      if (method.getName().equals("requestVote") && withdrawn.getAsBoolean()) {
+        throw new IOException(DiskGuard.REFUSAL);
+      }
       if (arguments != null && arguments[0] instanceof Message) {
         arguments[0] = IdentityGuard.mark((Message) arguments[0], identity.get());
       }
@@ -122,9 +139,15 @@ public final class AppendersRpc implements RpcType {
       }
 
       @Override
+      public long getWaitTimeMs() {
+        return withdrawn.getAsBoolean() ? LOOK_MILLIS : super.getWaitTimeMs();
+      }
+
+      @Override
       public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
           throws RaftLogIOException {
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        AppendEntriesRequestProto request =
+            withdrawn.getAsBoolean() ? null : super.newAppendEntriesRequest(callId, heartbeat);
         return request == null ? null : IdentityGuard.mark(request, identity.get());
       }
 

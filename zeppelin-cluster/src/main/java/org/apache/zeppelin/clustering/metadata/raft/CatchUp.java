@@ -47,4 +47,9 @@ final class CatchUp {
     sinceNanos = now;
     return true;
   }
+
+  /** This server is behind because of its own disk, so another leader would not help. */
+  void excuse() {
+    behind = false;
+  }
 }

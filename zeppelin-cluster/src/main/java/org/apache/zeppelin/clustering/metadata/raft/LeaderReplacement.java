@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.ReplicationLevel;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -43,7 +44,8 @@ final class LeaderReplacement {
       RaftNode node,
       CurrentMembers membership,
       PeerClient peers,
-      Reachability reachability) {
+      Reachability reachability,
+      BooleanSupplier withdrawn) {
     this.settings = settings;
     this.node = node;
     this.membership = membership;
@@ -55,7 +57,10 @@ final class LeaderReplacement {
             new Voter(),
             this::hold,
             LeaderReplacement::refuses,
-            leader -> crashed.refuses(leader, membership.members().voters()));
+            leader ->
+                withdrawn.getAsBoolean()
+                    ? Optional.empty()
+                    : crashed.refuses(leader, membership.members().voters()));
   }
 
   /** Called when the leader may have changed. Does not block. */

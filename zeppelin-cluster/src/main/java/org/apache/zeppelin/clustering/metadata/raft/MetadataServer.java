@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,8 +19,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Members;
@@ -85,9 +90,14 @@ public final class MetadataServer implements AutoCloseable {
   private final RaftMetadata metadata;
   private final LeaderReplacement replacement;
   private final CommitBroadcaster news;
+  private final DiskDecision disks;
+  private final DiskWatch diskWatch;
   private Life life = Life.NEW;
   private volatile LeaderRole role;
   private volatile LeaderAnswers answers;
+
+  /** The last other server that has answered a poll as the leader; null if none has. */
+  private volatile RaftPeerId polledLeader;
 
   /**
    * Opens no files or connections before the start.
@@ -98,6 +108,7 @@ public final class MetadataServer implements AutoCloseable {
     this.settings = settings;
     channels = new RaftChannels(settings, tls);
     node = new RaftNode(settings);
+    disks = new DiskDecision(settings.serverId(), settings.diskTimeoutMillis());
     membership = new CurrentMembers(settings, node::configuration);
     admission = new CertificateAdmission(membership);
     RaftGroupId group = RaftOptions.groupId(settings.clusterName());
@@ -124,7 +135,7 @@ public final class MetadataServer implements AutoCloseable {
             settings,
             membership,
             peers,
-            node::leader,
+            () -> withdrawn() ? polledLeader : node.leader(),
             unavailability,
             System::nanoTime,
             callbacks,
@@ -148,7 +159,7 @@ public final class MetadataServer implements AutoCloseable {
             channels,
             membership,
             node,
-            server -> !reachability.missing().contains(server),
+            server -> status().works(server),
             statusClient,
             () -> Blocking.await(metadata().commit(List.of())));
     invitations =
@@ -160,7 +171,14 @@ public final class MetadataServer implements AutoCloseable {
             membership::others,
             server -> node.appenders().tellIfItHas(server, node.committed()),
             COMMITS_MILLIS);
-    replacement = new LeaderReplacement(settings, node, membership, peers, reachability);
+    replacement =
+        new LeaderReplacement(settings, node, membership, peers, reachability, this::withdrawn);
+    diskWatch =
+        new DiskWatch(
+            disks,
+            membership::members,
+            reachability::missing,
+            () -> disks.working(membership.members()).stream().findFirst().ifPresent(node::resign));
   }
 
   /**
@@ -221,7 +239,9 @@ public final class MetadataServer implements AutoCloseable {
             admission::admits,
             new IdentityGuard(
                 node.identity(), membership, RaftOptions.groupId(settings.clusterName())),
-            new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote)));
+            new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote),
+            new DiskGuard(disks::own)),
+        this::withdrawn);
     role.start();
     reachability.start();
     invitations.start();
@@ -277,7 +297,39 @@ public final class MetadataServer implements AutoCloseable {
     return node.identity().accepts(caller);
   }
 
+  /**
+   * Starts to check the disks of this server. Call this once, after the start.
+   *
+   * @param notes the directory of own storage, which need not exist yet
+   */
+  public void watchDisks(Optional<Path> notes, DurableFiles files) {
+    Map<String, Path> directories = new TreeMap<>(Map.of(DiskState.METADATA, node.directory()));
+    notes.ifPresent(directory -> directories.put(DiskState.NOTES, directory));
+    diskWatch.start(directories, files);
+  }
+
+  /** The state of this server's slowest disk. */
+  public DiskState disk() {
+    return disks.own();
+  }
+
+  /** Whether this server's disk with this {@link DiskState#content} hangs. */
+  public boolean diskHangs(String content) {
+    return disks.hangs(content);
+  }
+
+  private boolean withdrawn() {
+    return disk().withdrawn();
+  }
+
   private void received(PeerStatus status) {
+    disks.reported(status.by(), status.disk());
+    if (status.leads()) {
+      polledLeader = RaftOptions.peerId(status.by());
+      if (withdrawn()) {
+        router.moved();
+      }
+    }
     if (status.identity().isComplete()
         && identity().equals(ClusterIdentity.NEW)
         && membership.belongs()) {
@@ -289,6 +341,9 @@ public final class MetadataServer implements AutoCloseable {
     membershipMonitor.received(status);
     boolean stuck;
     synchronized (catchUp) {
+      if (disk().hangs()) {
+        catchUp.excuse();
+      }
       stuck = catchUp.stuck(System.nanoTime(), node.applied(), status);
     }
     if (stuck && membershipMonitor.gone().isEmpty()) {
@@ -321,7 +376,7 @@ public final class MetadataServer implements AutoCloseable {
    * a moment for the new leader.
    */
   public void stepDown() {
-    if (status().leading()) {
+    if (status().leading() && !withdrawn()) {
       changes.stepDown(STEP_DOWN_MILLIS);
     }
   }
@@ -338,7 +393,8 @@ public final class MetadataServer implements AutoCloseable {
         missing,
         missing.stream()
             .filter(server -> statusClient.conflict(server).isPresent())
-            .collect(Collectors.toList()));
+            .collect(Collectors.toList()),
+        disks.troubled());
   }
 
   /** Called on threads of Ratis, which must not block. */
@@ -391,6 +447,7 @@ public final class MetadataServer implements AutoCloseable {
     if (role != null) {
       role.close();
     }
+    diskWatch.close();
     invitations.close();
     reachability.close();
     replacement.close();

@@ -9,6 +9,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
 /** State of the cluster as another server reports it. Immutable. */
@@ -22,6 +23,7 @@ final class PeerStatus {
   private final long committed;
   private final boolean hasLog;
   private final ClusterIdentity identity;
+  private final DiskState disk;
 
   /**
    * @param by the server that reports
@@ -36,6 +38,18 @@ final class PeerStatus {
       long committed,
       boolean hasLog,
       ClusterIdentity identity) {
+    this(by, members, leadingTerm, committed, hasLog, identity, DiskState.WORKING);
+  }
+
+  private PeerStatus(
+      String by,
+      Membership members,
+      long leadingTerm,
+      long committed,
+      boolean hasLog,
+      ClusterIdentity identity,
+      DiskState disk) {
+    this.disk = disk;
     this.identity = identity;
     this.by = by;
     this.members = members;
@@ -54,7 +68,8 @@ final class PeerStatus {
         term,
         reply.getLogInfoProto().getCommitted().getIndex(),
         reply.getLogInfoProto().hasLastEntry() || reply.getLogInfoProto().hasLastSnapshot(),
-        IdentityGuard.of(reply));
+        IdentityGuard.of(reply),
+        DiskGuard.of(reply.getRoleInfoProto()));
   }
 
   /** During a membership change, the members of the old and of the new configuration. */
@@ -96,6 +111,10 @@ final class PeerStatus {
   /** The commit index of the server. */
   long committed() {
     return committed;
+  }
+
+  DiskState disk() {
+    return disk;
   }
 
   boolean leads() {

@@ -61,13 +61,19 @@ final class RaftChannels {
    * @param admitted whether calls with a certificate are accepted
    * @param identity rejects the messages of other clusters
    * @param votes rejects requests for votes that this server must not give
+   * @param disks marks the status after {@code identity}, which replaces other marks
    */
-  Parameters serving(Predicate<X509Certificate> admitted, IdentityGuard identity, VoteGuard votes) {
+  Parameters serving(
+      Predicate<X509Certificate> admitted,
+      IdentityGuard identity,
+      VoteGuard votes,
+      DiskGuard disks) {
     Parameters parameters = new Parameters();
     tls.ifPresent(t -> AppendersRpc.encrypt(parameters, outgoing(t)));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) -> customize(builder.intercept(votes).intercept(identity), admitted));
+        (builder, types) ->
+            customize(builder.intercept(votes).intercept(identity).intercept(disks), admitted));
     return parameters;
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -85,15 +86,17 @@ final class RaftNode {
    * @param join true to wait for the leader of an existing cluster, false to form a new one; the
    *     members in an existing log take precedence
    * @param connections parameters of Ratis's gRPC
+   * @param withdrawn true while this server must not lead
    * @throws MetadataException if the server cannot start; the message says why and what to do
    */
-  void start(StateMachine machine, boolean join, Parameters connections) {
+  void start(
+      StateMachine machine, boolean join, Parameters connections, BooleanSupplier withdrawn) {
     problems.checkPort();
     if (join) {
       home.markJoining();
     }
     RaftProperties properties = RaftOptions.properties(settings, home.raftDir().toFile());
-    AppendersRpc.use(properties, connections, appenders, identity);
+    AppendersRpc.use(properties, connections, appenders, identity, withdrawn);
     try {
       server =
           RaftServer.newBuilder()
@@ -169,11 +172,26 @@ final class RaftNode {
    * if another server leads by now, or if this server's log ends before the leader's term.
    */
   void stand(RaftPeerId lostLeader) throws IOException {
-    server.startLeaderElection(
-        StartLeaderElectionRequestProto.newBuilder()
-            .setServerRequest(header(lostLeader, RaftOptions.peerId(settings.serverId())))
-            .setLeaderLastEntry(TermIndexProto.newBuilder().setTerm(term()))
-            .build());
+    server.startLeaderElection(election(lostLeader, RaftOptions.peerId(settings.serverId())));
+  }
+
+  /** If this server leads, lets a voter stand for election at once. Needs no disk and no lock. */
+  void resign(String successor) {
+    RaftPeerId self = RaftOptions.peerId(settings.serverId());
+    try {
+      if (self.equals(leader())) {
+        server.getServerRpc().startLeaderElection(election(self, RaftOptions.peerId(successor)));
+      }
+    } catch (IOException e) {
+      LOG.info("Election not requested, it starts after the timeout server={}", successor, e);
+    }
+  }
+
+  private StartLeaderElectionRequestProto election(RaftPeerId leader, RaftPeerId candidate) {
+    return StartLeaderElectionRequestProto.newBuilder()
+        .setServerRequest(header(leader, candidate))
+        .setLeaderLastEntry(TermIndexProto.newBuilder().setTerm(term()))
+        .build();
   }
 
   /** Sends the commit index to the other servers while this server leads. */

@@ -16,10 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.runs.Run.Outcome;
@@ -102,6 +104,20 @@ public final class ClusterMetrics {
     gauge("owned.notes", "Open notes that this server owns", owned::getAsInt);
     gauge("browsers", "Browsers that use notes through this server", browsers::getAsInt);
     operations("forwarded.call", "Requests that were sent to the owner of a note", forwarded);
+  }
+
+  /**
+   * @param hangs tests this server's disk with a {@link DiskState#content}
+   */
+  public void disks(Predicate<String> hangs) {
+    for (String disk : List.of(DiskState.METADATA, DiskState.NOTES)) {
+      gauge(
+          "disk.hanging",
+          "1 if writes to this disk of the server do not return in time",
+          () -> hangs.test(disk) ? 1 : 0,
+          "disk",
+          disk);
+    }
   }
 
   public void processes(ProcessMetrics processes) {

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
@@ -62,6 +63,7 @@ public class ClusterMetricsTest {
             List.of("c:1"),
             List.of());
     metrics.servers(() -> status, () -> true, () -> 2, commits);
+    metrics.disks(DiskState.NOTES::equals);
     metrics.notes(() -> 5, () -> 6, new OperationMetrics(now::get));
     metrics.processes(new ProcessMetrics(now::get));
     metrics.unused(new IdleMetrics(), mock(WarmProcesses.class));
@@ -98,6 +100,8 @@ public class ClusterMetricsTest {
     commits.failed();
     System.gc();
     assertValue("zeppelin_cluster_members", 3);
+    assertValue("zeppelin_cluster_disk_hanging{disk=\"notes\",}", 1);
+    assertValue("zeppelin_cluster_disk_hanging{disk=\"metadata\",}", 0);
     assertValue("zeppelin_cluster_reachable_members", 2);
     assertValue("zeppelin_cluster_majority", 1);
     assertValue("zeppelin_cluster_tolerated_failures", 0);
