@@ -601,6 +601,14 @@
       GitNotebookRepo).</description>
   </property>
   <property>
+    <name>zeppelin.cluster.disk.timeout.ms</name>
+    <value>5000</value>
+    <description>Time, in milliseconds, after which a disk counts as hanging if a small write in
+      zeppelin.cluster.dir has not returned. The server then leaves its notes, its processes and the
+      leadership to the others, if these are a majority with working disks. At least
+      4000.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.load.window.ms</name>
     <value>10000</value>
     <description>Time, in milliseconds, over which the CPU and memory usage of a server is averaged.

@@ -49,6 +49,7 @@ final class Monitoring {
         () -> services.unready().isEmpty(),
         () -> metadata.local().sessions().size(),
         services.commits());
+    metrics.disks(services::diskHangs);
     metrics.notes(
         () -> member.openNotes().owners().owned().size(),
         member.browsers()::count,

@@ -230,6 +230,7 @@ public final class ClusterSettings {
         .clusterName(clusterName)
         .electionTimeoutMinMillis(electionMin)
         .electionTimeoutMaxMillis(electionMax)
+        .diskTimeoutMillis(reader.whole("zeppelin.cluster.disk.timeout.ms", 5_000, 4_000))
         .requestTimeoutMillis(reader.whole("zeppelin.cluster.request.timeout.ms", 10_000, 3_000))
         .snapshotThreshold(reader.whole("zeppelin.cluster.snapshot.threshold", 10_000, 10))
         .maxMessageBytes(reader.whole("zeppelin.cluster.message.max.bytes", 8_388_608, 65_536))

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
@@ -114,6 +115,7 @@ public final class ClusterServices {
                 settings.weight(),
                 settings.maxProcesses()),
             serverSettings);
+    servers.followDisk(metadataServer::disk);
     File disk = settings.metadata().storageDir().toFile();
     servers
         .details()
@@ -228,6 +230,8 @@ public final class ClusterServices {
     }
     joined = true;
     metadataServer.identify();
+    metadataServer.watchDisks(
+        storage.map(own -> settings.storage().directory()), new DurableFiles());
     storage.ifPresent(OwnStorage::start);
     settings.mirror().ifPresent(git -> storage.orElseThrow().startMirror(git, servers::session));
     settings.metadata().membersFile().ifPresent(file -> followMembersFile(file, refuse));
@@ -310,6 +314,11 @@ public final class ClusterServices {
 
   public Metadata metadata() {
     return metadata;
+  }
+
+  /** See {@link MetadataServer#diskHangs}. */
+  public boolean diskHangs(String content) {
+    return metadataServer.diskHangs(content);
   }
 
   /** Commits by this server. */
