@@ -66,7 +66,14 @@ public class SilentMachineIT {
               () -> cluster.paragraphOf(1, note, paragraph),
               it -> it.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
       assertEquals(ended.toString(), status, ended.get("status").getAsString());
-      return String.join("|", ShownParagraph.outputOf(ended)).trim();
+      StringBuilder text = new StringBuilder();
+      if (ended.has("results")) {
+        ended
+            .getAsJsonObject("results")
+            .getAsJsonArray("msg")
+            .forEach(it -> text.append(it.getAsJsonObject().get("data").getAsString()));
+      }
+      return text.toString().trim();
     }
   }
 
@@ -145,15 +152,15 @@ public class SilentMachineIT {
           List.of("TEXT one\ntwo\n")::equals);
       on("touch /tmp/blip-third");
       for (Started run : running) {
-        assertEquals("TEXT one\ntwo\nthree", run.awaitEnd("FINISHED"));
+        assertEquals("one\ntwo\nthree", run.awaitEnd("FINISHED"));
         assertEquals("begun", on("cat /tmp/" + run.note));
       }
-      assertEquals("TEXT 42", waiting.awaitEnd("FINISHED"));
-      assertEquals("TEXT 42", last.awaitEnd("FINISHED"));
+      assertEquals("42", waiting.awaitEnd("FINISHED"));
+      assertEquals("42", last.awaitEnd("FINISHED"));
     }
     awaitManager3("blip");
     assertEquals(pid, cluster.process(1, "blip").get("pid"));
-    assertEquals("TEXT 42", new Started(3, ofSick, get("blip")).awaitEnd("FINISHED"));
+    assertEquals("42", new Started(3, ofSick, get("blip")).awaitEnd("FINISHED"));
   }
 
   @Test
@@ -190,7 +197,7 @@ public class SilentMachineIT {
       cluster.script("plug", "3");
     }
     awaitManager3("unneeded");
-    assertEquals("TEXT 42", new Started(1, unneeded, get("unneeded")).awaitEnd("FINISHED"));
+    assertEquals("42", new Started(1, unneeded, get("unneeded")).awaitEnd("FINISHED"));
     for (JsonElement pid : replaced) {
       cluster.await(
           "the end of a replaced process", () -> on("test ! -e /proc/" + pid), String::isEmpty);
@@ -218,13 +225,13 @@ public class SilentMachineIT {
     String note = onMachine3("drained");
     cluster.script("drain", "3");
     cluster.script("stop", "3");
-    assertEquals("TEXT 42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
+    assertEquals("42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
     cluster.script("start", "3");
 
     awaitManager3("drained");
     cluster.await(
         "its memory", () -> cluster.statusOfProcess("drained"), it -> it.has("memoryUsed"));
-    assertEquals("TEXT 42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
+    assertEquals("42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
   }
 
   /** Creates a setting with a session for each note, and returns the note that has started it. */
@@ -268,7 +275,7 @@ public class SilentMachineIT {
     cluster.await("the run", () -> on("cat /tmp/" + note), "begun"::equals);
     run.await("RUNNING");
     // An edit saves the note, with this status.
-    cluster.paragraph(server, note, "");
+    cluster.paragraph(server, note, "%md");
     return run;
   }
 
