@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.idle;
 
 import java.util.HashSet;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -16,11 +17,13 @@ import org.apache.zeppelin.clustering.servers.Servers;
 public final class MemoryNotices {
 
   private final IdleRecords records;
+  private final ProcessEnds ends;
   private final ProcessRuns runs;
   private final Servers servers;
 
-  public MemoryNotices(IdleRecords records, ProcessRuns runs, Servers servers) {
+  public MemoryNotices(IdleRecords records, ProcessEnds ends, ProcessRuns runs, Servers servers) {
     this.records = records;
+    this.ends = ends;
     this.runs = runs;
     this.servers = servers;
   }
@@ -33,7 +36,7 @@ public final class MemoryNotices {
         new ProcessUsage(true, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
     usage.addToNoteIds(process.getNoteId());
     usage.addToUserNames(process.getUserName());
-    records.addUsers(RunningProcess.of(entry).ref(), usage);
+    ends.addUsers(RunningProcess.of(entry).ref(), usage);
     // The user of the entry would be advised to choose Keep, which does not help here.
     Entry withoutUser = new Entry(entry);
     withoutUser.getValue().getProcess().setUserName("");

@@ -206,7 +206,8 @@ final class MemberInterpreters implements AutoCloseable {
         .measureWith(
             new ThisMachine(new Machine(configured.ownHost()), local::properties),
             configured.machine(),
-            new MemoryNotices(idle.records(), cluster.runs().ofProcesses(), services.servers())
+            new MemoryNotices(
+                    idle.records(), ends, cluster.runs().ofProcesses(), services.servers())
                 ::warn);
     cluster.makeRoomWith(
         new Evictions(
