@@ -31,9 +31,7 @@ struct Load {
   /** By id, settings of which the server can start no process now, with the reason. */
   10: optional map<string, string> notReady,
   /** Absent if the servers share a storage of notes. */
-  11: optional NoteCopies notes,
-  /** The directory in which a write does not return. Absent while the disks answer. */
-  12: optional string hangingDisk
+  11: optional NoteCopies notes
 }
 
 struct ProcessLiveness {

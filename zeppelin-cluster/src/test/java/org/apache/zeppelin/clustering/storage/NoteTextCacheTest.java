@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.junit.Test;
 
+/** Tests the cache of the texts of saved notes. */
 public class NoteTextCacheTest {
 
   @Test

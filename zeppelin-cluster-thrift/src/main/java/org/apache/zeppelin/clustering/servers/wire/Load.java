@@ -19,7 +19,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private static final org.apache.thrift.protocol.TField MEMORY_USED_FIELD_DESC = new org.apache.thrift.protocol.TField("memoryUsed", org.apache.thrift.protocol.TType.I64, (short)4);
   private static final org.apache.thrift.protocol.TField NOT_READY_FIELD_DESC = new org.apache.thrift.protocol.TField("notReady", org.apache.thrift.protocol.TType.MAP, (short)10);
   private static final org.apache.thrift.protocol.TField NOTES_FIELD_DESC = new org.apache.thrift.protocol.TField("notes", org.apache.thrift.protocol.TType.STRUCT, (short)11);
-  private static final org.apache.thrift.protocol.TField HANGING_DISK_FIELD_DESC = new org.apache.thrift.protocol.TField("hangingDisk", org.apache.thrift.protocol.TType.STRING, (short)12);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new LoadStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new LoadTupleSchemeFactory();
@@ -30,7 +29,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private long memoryUsed; // required
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> notReady; // optional
   private @org.apache.thrift.annotation.Nullable NoteCopies notes; // optional
-  private @org.apache.thrift.annotation.Nullable java.lang.String hangingDisk; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -51,11 +49,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     /**
      * Absent if the servers share a storage of notes.
      */
-    NOTES((short)11, "notes"),
-    /**
-     * The directory in which a write does not return. Absent while the disks answer.
-     */
-    HANGING_DISK((short)12, "hangingDisk");
+    NOTES((short)11, "notes");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -83,8 +77,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
           return NOT_READY;
         case 11: // NOTES
           return NOTES;
-        case 12: // HANGING_DISK
-          return HANGING_DISK;
         default:
           return null;
       }
@@ -133,7 +125,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private static final int __MEMORYCAPACITY_ISSET_ID = 2;
   private static final int __MEMORYUSED_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.NOT_READY,_Fields.NOTES,_Fields.HANGING_DISK};
+  private static final _Fields[] optionals = {_Fields.NOT_READY,_Fields.NOTES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -151,8 +143,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     tmpMap.put(_Fields.NOTES, new org.apache.thrift.meta_data.FieldMetaData("notes", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NoteCopies.class)));
-    tmpMap.put(_Fields.HANGING_DISK, new org.apache.thrift.meta_data.FieldMetaData("hangingDisk", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
-        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(Load.class, metaDataMap);
   }
@@ -193,9 +183,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     if (other.isSetNotes()) {
       this.notes = new NoteCopies(other.notes);
     }
-    if (other.isSetHangingDisk()) {
-      this.hangingDisk = other.hangingDisk;
-    }
   }
 
   @Override
@@ -215,7 +202,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     this.memoryUsed = 0;
     this.notReady = null;
     this.notes = null;
-    this.hangingDisk = null;
   }
 
   /**
@@ -395,37 +381,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     }
   }
 
-  /**
-   * The directory in which a write does not return. Absent while the disks answer.
-   */
-  @org.apache.thrift.annotation.Nullable
-  public java.lang.String getHangingDisk() {
-    return this.hangingDisk;
-  }
-
-  /**
-   * The directory in which a write does not return. Absent while the disks answer.
-   */
-  public Load setHangingDisk(@org.apache.thrift.annotation.Nullable java.lang.String hangingDisk) {
-    this.hangingDisk = hangingDisk;
-    return this;
-  }
-
-  public void unsetHangingDisk() {
-    this.hangingDisk = null;
-  }
-
-  /** Returns true if field hangingDisk is set (has been assigned a value) and false otherwise */
-  public boolean isSetHangingDisk() {
-    return this.hangingDisk != null;
-  }
-
-  public void setHangingDiskIsSet(boolean value) {
-    if (!value) {
-      this.hangingDisk = null;
-    }
-  }
-
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -477,14 +432,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       }
       break;
 
-    case HANGING_DISK:
-      if (value == null) {
-        unsetHangingDisk();
-      } else {
-        setHangingDisk((java.lang.String)value);
-      }
-      break;
-
     }
   }
 
@@ -510,9 +457,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     case NOTES:
       return getNotes();
 
-    case HANGING_DISK:
-      return getHangingDisk();
-
     }
     throw new java.lang.IllegalStateException();
   }
@@ -537,8 +481,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       return isSetNotReady();
     case NOTES:
       return isSetNotes();
-    case HANGING_DISK:
-      return isSetHangingDisk();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -610,15 +552,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         return false;
     }
 
-    boolean this_present_hangingDisk = true && this.isSetHangingDisk();
-    boolean that_present_hangingDisk = true && that.isSetHangingDisk();
-    if (this_present_hangingDisk || that_present_hangingDisk) {
-      if (!(this_present_hangingDisk && that_present_hangingDisk))
-        return false;
-      if (!this.hangingDisk.equals(that.hangingDisk))
-        return false;
-    }
-
     return true;
   }
 
@@ -641,10 +574,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     hashCode = hashCode * 8191 + ((isSetNotes()) ? 131071 : 524287);
     if (isSetNotes())
       hashCode = hashCode * 8191 + notes.hashCode();
-
-    hashCode = hashCode * 8191 + ((isSetHangingDisk()) ? 131071 : 524287);
-    if (isSetHangingDisk())
-      hashCode = hashCode * 8191 + hangingDisk.hashCode();
 
     return hashCode;
   }
@@ -717,16 +646,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         return lastComparison;
       }
     }
-    lastComparison = java.lang.Boolean.compare(isSetHangingDisk(), other.isSetHangingDisk());
-    if (lastComparison != 0) {
-      return lastComparison;
-    }
-    if (isSetHangingDisk()) {
-      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.hangingDisk, other.hangingDisk);
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-    }
     return 0;
   }
 
@@ -783,16 +702,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         sb.append("null");
       } else {
         sb.append(this.notes);
-      }
-      first = false;
-    }
-    if (isSetHangingDisk()) {
-      if (!first) sb.append(", ");
-      sb.append("hangingDisk:");
-      if (this.hangingDisk == null) {
-        sb.append("null");
-      } else {
-        sb.append(this.hangingDisk);
       }
       first = false;
     }
@@ -913,14 +822,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
-            case 12: // HANGING_DISK
-              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
-                struct.hangingDisk = iprot.readString();
-                struct.setHangingDiskIsSet(true);
-              } else { 
-                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-              }
-              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -986,13 +887,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
           oprot.writeFieldEnd();
         }
       }
-      if (struct.hangingDisk != null) {
-        if (struct.isSetHangingDisk()) {
-          oprot.writeFieldBegin(HANGING_DISK_FIELD_DESC);
-          oprot.writeString(struct.hangingDisk);
-          oprot.writeFieldEnd();
-        }
-      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1022,10 +916,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       if (struct.isSetNotes()) {
         optionals.set(1);
       }
-      if (struct.isSetHangingDisk()) {
-        optionals.set(2);
-      }
-      oprot.writeBitSet(optionals, 3);
+      oprot.writeBitSet(optionals, 2);
       if (struct.isSetNotReady()) {
         {
           oprot.writeI32(struct.notReady.size());
@@ -1038,9 +929,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       }
       if (struct.isSetNotes()) {
         struct.notes.write(oprot);
-      }
-      if (struct.isSetHangingDisk()) {
-        oprot.writeString(struct.hangingDisk);
       }
     }
 
@@ -1057,7 +945,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         struct.setMemoryCapacityIsSet(true);
         struct.memoryUsed = iprot.readI64();
         struct.setMemoryUsedIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(3);
+        java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
             org.apache.thrift.protocol.TMap _map6 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
@@ -1077,10 +965,6 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
           struct.notes = new NoteCopies();
           struct.notes.read(iprot);
           struct.setNotesIsSet(true);
-        }
-        if (incoming.get(2)) {
-          struct.hangingDisk = iprot.readString();
-          struct.setHangingDiskIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

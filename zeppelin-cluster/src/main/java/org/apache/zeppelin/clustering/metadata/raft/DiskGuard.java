@@ -34,6 +34,7 @@ final class DiskGuard implements ServerInterceptor {
     this.own = own;
   }
 
+  @SuppressWarnings("EnumOrdinal") // Levels are sent by their number, so new ones go at the end.
   static RoleInfoProto mark(RoleInfoProto role, DiskState disk) {
     UnknownFieldSet.Field value =
         UnknownFieldSet.Field.newBuilder()

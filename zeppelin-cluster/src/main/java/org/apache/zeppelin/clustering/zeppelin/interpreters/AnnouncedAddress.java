@@ -34,11 +34,10 @@ public final class AnnouncedAddress {
     List<String> hosts = servers.stream().map(Membership::host).collect(Collectors.toList());
     this.address =
         Suppliers.memoize(
-                () ->
-                    isArbitrary()
-                        ? new Machine(ownHost).networkAddress(hosts)
-                        : Optional.<String>empty())
-            ::get;
+            () ->
+                isArbitrary()
+                    ? new Machine(ownHost).networkAddress(hosts)
+                    : Optional.<String>empty());
   }
 
   private static boolean isArbitrary() {

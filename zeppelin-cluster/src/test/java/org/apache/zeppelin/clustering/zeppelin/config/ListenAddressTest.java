@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.junit.Test;
 
+/** Tests on which address the ports of the module listen. */
 public class ListenAddressTest {
 
   private static final Optional<String> LINE = Optional.of("127.0.1.1 host1");

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.notebook.Note;
 import org.junit.Test;
 
+/** Compares the streamed JSON of a note with Zeppelin's own. */
 public class NoteBytesTest {
 
   private final Note note = new Note();

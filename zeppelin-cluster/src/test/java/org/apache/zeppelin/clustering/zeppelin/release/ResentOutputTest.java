@@ -12,6 +12,7 @@ import org.apache.zeppelin.interpreter.InterpreterOutputListener;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.junit.Test;
 
+/** Tests the bound of the output that a process sends again. */
 public class ResentOutputTest {
 
   @Test
