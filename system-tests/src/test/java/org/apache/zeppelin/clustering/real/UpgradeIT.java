@@ -25,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
@@ -115,6 +116,76 @@ public class UpgradeIT {
           "the directory is still in use", contains(notes, accepted.get(accepted.size() - 1)));
       awaitScheduledRun();
     }
+  }
+
+  /** A used and a warm process of the older release pass through managers of both releases. */
+  @Test
+  public void rollingWithDrainsKeepsProcessesAndTheirRecords() throws Exception {
+    String[] options =
+        options(
+            "c87ebdd7",
+            "zeppelin.cluster.warm=true",
+            "zeppelin.cluster.warm.memory.fraction=1",
+            "zeppelin.cluster.idle.check.ms=200");
+    try (RealCluster cluster = RealCluster.up(dir(), SERVERS, options)) {
+      logIn(cluster);
+      ann.awaitOnline(SERVERS);
+      ann.sampleSetting("used", Map.of());
+      ann.sampleSetting("restarted", Map.of());
+      ann.sampleSetting("idle", Map.of("zeppelin.cluster.idle.timeout.ms", "1000"));
+      ann.sampleSetting("warm", Map.of("zeppelin.cluster.warm", "true"));
+      String pid = ann.run(1, "%used set x 42\npid").success();
+      ann.run(1, "%idle pid").success();
+      ann.await("the idle stop", () -> ann.statusOfProcess("idle"), p -> p.size() == 0);
+      String warmNote = ann.note(1, "warm", "%warm pid");
+      Browser browser = Browser.open(ann, 1, warmNote);
+      try (browser) {
+        ann.await(
+            "a warm process",
+            () -> cluster.log(1),
+            log -> log.contains("Process is warm group=warm-"));
+      }
+      String warmPid = ann.process(1, "warm").get("pid").getAsString();
+
+      for (int server = 1; server <= SERVERS; server++) {
+        drain(server);
+        cluster.script("stop", String.valueOf(server));
+        startUpgraded(cluster, server);
+        ann.awaitOnline(SERVERS);
+        assertProcessesKept(pid);
+        if (server == 1) {
+          // An older server reads the record of an upgraded one.
+          ann.run(1, "%restarted pid").success();
+          ann.put(1, "/interpreter/setting/restart/restarted", null);
+          String reason = ann.run(SERVERS, "%restarted pid").afresh;
+          assertTrue(reason, reason.contains("was restarted"));
+        }
+      }
+      ann.await(
+          "the next format",
+          () -> Files.readString(dir().resolve("n1/raft/member")),
+          member -> member.contains("format=" + Format.UNDERSTOOD));
+      assertProcessesKept(pid);
+      assertEquals(warmPid, ann.run(1, "%warm pid").success());
+      assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
+      String reason = ann.run(2, "%idle pid").afresh;
+      assertTrue(reason, reason.contains("without use"));
+    }
+  }
+
+  private void drain(int server) throws Exception {
+    String id = ann.server(1, server).get("id").getAsString();
+    ann.post(1, "/cluster/servers/" + id + "/drain", Map.of("processes", "stay"));
+    ann.await("the drain", () -> ann.log(server), log -> log.contains("Drain complete"));
+  }
+
+  private void assertProcessesKept(String pid) throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      RealCluster.Outcome run = ann.run(server, "%used get x\npid");
+      assertEquals("42\n" + pid, run.success());
+      assertEquals("", run.afresh);
+    }
+    assertTrue(ann.statusOfProcess("warm").get("warm").getAsBoolean());
   }
 
   private interface Step {

@@ -36,7 +36,7 @@ import org.junit.runners.Parameterized.Parameters;
 
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
- * 6b85c655, formats 2 and 3 by 59e6c84c, 4 and 5 by the commit that has added them. Each is the
+ * 6b85c655, formats 2 and 3 by 59e6c84c, 4 to 7 by the commits that have added them. Each is the
  * zeppelin.cluster.dir of a single real server with one note, its permissions and a credential, as
  * a zip file in Base64. Never change them; add one for a new format.
  */
@@ -99,6 +99,10 @@ public class ReleasedDataTest {
       assertEquals(format, metadata.local().format().number());
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
+      }
+      if (format >= Format.RECORDS) {
+        Entry end = metadata.local().list(Keys.PROCESS_END_PREFIX).get(0);
+        assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
       if (settings.storage().own()) {
         String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
