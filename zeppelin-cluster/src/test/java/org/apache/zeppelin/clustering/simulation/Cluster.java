@@ -49,7 +49,7 @@ final class Cluster {
   }
 
   private int anyFormat() {
-    return !upgraded && scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.TREE;
+    return !upgraded && scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.RECORDS;
   }
 
   private void start(String name, int format) {
@@ -70,13 +70,13 @@ final class Cluster {
       }
     } catch (MetadataException e) {
       Trace.say("not started: " + e.getMessage());
-      start(machine.name(), Format.TREE);
+      start(machine.name(), Format.RECORDS);
       machine.crash();
     }
   }
 
   private void upgrade(SimulatedServer server) {
-    restart(server, Format.TREE);
+    restart(server, Format.RECORDS);
   }
 
   /** Restarts the servers of the older release with the present one. */

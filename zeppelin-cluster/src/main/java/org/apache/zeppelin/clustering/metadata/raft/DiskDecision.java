@@ -49,6 +49,12 @@ final class DiskDecision {
     if (disk.presentMillis < timeoutMillis && disk.writesToRecover > 0) {
       disk.writesToRecover--;
     }
+    boolean slow = disk.presentMillis >= timeoutMillis / 2;
+    disk.contraryWrites = slow == disk.sick ? 0 : disk.contraryWrites + 1;
+    if (disk.contraryWrites == GOOD_WRITES) {
+      disk.sick = slow;
+      disk.contraryWrites = 0;
+    }
     disk.lastMillis = disk.presentMillis;
     disk.presentMillis = 0;
     disk.writing = false;
@@ -83,10 +89,18 @@ final class DiskDecision {
     if (!own.withdrawn()) {
       successors.retainAll(better);
     }
+    // Only a write that is waiting shows that the disk has not recovered together with the others.
     own =
-        worst.hangs() && successors.size() >= members.majority()
-            ? new DiskState(Level.WITHDRAWN, worst.waitMillis(), worst.content(), worst.directory())
-            : worst;
+        disks.values().stream()
+            .filter(
+                disk -> disk.sick && (own.withdrawn() || disk.presentMillis >= timeoutMillis / 2))
+            .findFirst()
+            .filter(disk -> successors.size() >= members.majority())
+            .map(
+                disk ->
+                    new DiskState(
+                        Level.WITHDRAWN, worst.waitMillis(), disk.content, disk.directory))
+            .orElse(worst);
   }
 
   /** The other voters that answer and have no hanging disk. */
@@ -101,7 +115,8 @@ final class DiskDecision {
   }
 
   synchronized boolean hangs(String content) {
-    return disks.containsKey(content) && disks.get(content).state().hangs();
+    Disk disk = disks.get(content);
+    return disk != null && (disk.state().hangs() || (disk.sick && own.withdrawn()));
   }
 
   /** The slow and hanging disks of this server and of those that answer, by server. */
@@ -120,6 +135,13 @@ final class DiskDecision {
     private long lastMillis;
     private int writesToRecover;
 
+    /**
+     * From one write that hangs, or several slow ones in a row, until several fast ones in a row.
+     */
+    private boolean sick;
+
+    private int contraryWrites;
+
     private Disk(String content, String directory) {
       this.content = content;
       this.directory = directory;
@@ -129,6 +151,7 @@ final class DiskDecision {
       presentMillis += writing ? millis : 0;
       if (presentMillis >= timeoutMillis) {
         writesToRecover = GOOD_WRITES;
+        sick = true;
       }
     }
 

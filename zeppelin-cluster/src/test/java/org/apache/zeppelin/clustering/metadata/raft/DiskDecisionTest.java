@@ -76,11 +76,34 @@ public class DiskDecisionTest {
   }
 
   @Test
-  public void aSlowDiskIsOnlyReported() {
+  public void slowDisksAreOnlyReportedWhileTheOthersAreNoFaster() {
     run(60, 2_000, 0, 0);
     assertEquals(Set.of(Level.OK), seen);
-    run(60, 4_500, 0, 0);
+    run(60, 4_500, 3_000, 3_000);
     assertEquals(Set.of(Level.OK, Level.SLOW), seen);
+  }
+
+  /** Each commit would wait for it on the leader. */
+  @Test
+  public void aServerWhoseDiskStaysSlowWithdrawsUntilItIsFast() {
+    assertEquals(Level.SLOW, run(10, 4_500, 0, 0));
+    assertEquals(Level.WITHDRAWN, run(15, 4_500, 0, 0));
+    run(60, 3_000, 0, 0);
+    assertEquals(Set.of(Level.WITHDRAWN), seen);
+    assertEquals(Level.OK, run(6, 0, 0, 0));
+  }
+
+  @Test
+  public void aDiskThatHasRecoveredWithTheOthersCausesNoWithdrawal() {
+    DiskDecision decision = new DiskDecision("a:1", 5_000);
+    Membership members = Membership.of(List.of("a:1", "b:1", "c:1"), List.of());
+    decision.writeBegins(DiskState.METADATA, "/raft");
+    decision.tick(5_500, members, missing);
+    decision.writeEnds(DiskState.METADATA);
+    decision.reported("b:1", DiskState.WORKING);
+    decision.reported("c:1", DiskState.WORKING);
+    decision.tick(TICK, members, missing);
+    assertEquals(Level.HANGING, decision.own().level());
   }
 
   @Test
