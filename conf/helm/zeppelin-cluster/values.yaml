@@ -71,7 +71,8 @@ serviceMonitor:
   labels: {}
 
 # Without the launcher, the memory must also suffice for the interpreter processes. Warm
-# processes may take a quarter of the memory limit. Without limits.memory, it equals the request.
+# processes may take a quarter of the memory limit. With the default request, the limit is 3Gi too.
+# If you change the request, also set limits.memory.
 resources:
   requests:
     cpu: "1"

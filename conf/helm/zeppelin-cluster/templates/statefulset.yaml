@@ -101,8 +101,9 @@ spec:
                   - /tmp/zeppelin-cluster-drain
                   - {{ if .Values.launcher.enabled }}stay{{ else }}restart{{ end }}
           {{- $resources := deepCopy (.Values.resources | default dict) }}
-          {{- with ($resources.requests).memory }}
-          {{- $resources = merge $resources (dict "limits" (dict "memory" .)) }}
+          {{- /* Another request is no bound that the administrator has chosen. */}}
+          {{- if eq (toString ($resources.requests).memory) "3Gi" }}
+          {{- $resources = merge $resources (dict "limits" (dict "memory" "3Gi")) }}
           {{- end }}
           resources: {{ toJson $resources }}
           securityContext:

@@ -68,7 +68,12 @@ public class ContainerIT {
     options.addAll(List.of("--set", "zeppelin.cluster.placement.wait.ms=30000"));
     for (String setting :
         List.of(
-            "warm=true", "idle.check.ms=200", "heartbeat.interval.ms=300", "load.window.ms=300")) {
+            "warm=true",
+            "idle.check.ms=200",
+            "idle.cpu.percent=0",
+            "memory.reserve.mb=0",
+            "heartbeat.interval.ms=300",
+            "load.window.ms=300")) {
       options.addAll(List.of("--set", "zeppelin.cluster." + setting));
     }
     options.addAll(List.of("--env", MISSPELLED + "=1"));

@@ -37,6 +37,7 @@ public class IdleProcessesIT {
     for (String setting :
         List.of(
             "idle.check.ms=200",
+            "idle.cpu.percent=0",
             "heartbeat.interval.ms=300",
             "load.window.ms=300",
             "placement.threshold.cpu=1",

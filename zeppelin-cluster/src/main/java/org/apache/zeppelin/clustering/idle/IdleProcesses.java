@@ -378,6 +378,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       }
     }
     shown = next;
+    cluster.machine().nearLimit().forEach(group -> warned.add(MemoryNotices.PREFIX + group));
     if (changed) {
       servers.details().changed();
     }

@@ -11,10 +11,12 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
- * Warns the users of a process who have one of its notes open that it is near its memory limit. The
- * next check of idle processes withdraws the notice. Thread-safe.
+ * Warns the users of a process that it is near its memory limit. The checks of idle processes
+ * withdraw the notice when it no longer applies. Thread-safe.
  */
 public final class MemoryNotices {
+
+  static final String PREFIX = "memory/";
 
   private final IdleRecords records;
   private final ProcessEnds ends;
@@ -41,7 +43,7 @@ public final class MemoryNotices {
     Entry withoutUser = new Entry(entry);
     withoutUser.getValue().getProcess().setUserName("");
     records.warn(
-        "memory/" + group,
+        PREFIX + group,
         new IdleRecords.Message(withoutUser, text, usage),
         servers.requireSession());
   }

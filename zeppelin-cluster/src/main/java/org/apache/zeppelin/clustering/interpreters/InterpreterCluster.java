@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private static final int REMEMBERED_GROUPS = 1_000;
   private static final int REMEMBERED_RUNS_OF_GROUP = 10_000;
   private static final long TICK_MILLIS = 2_000;
+  private static final long HEAD_START_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -186,10 +188,11 @@ public final class InterpreterCluster implements AutoCloseable {
     DaemonThreads.offer(executor, homecoming::check);
   }
 
-  /** At this server, the reason arrives before the exit does. Does not block. */
+  /** The reason must reach the manager before the exit does. Another server gets a head start. */
   private void killing(RunningProcess process, String reason) {
     if (!supervisor.beginStop(process.ref(), StopCause.LOST, reason)) {
       DaemonThreads.offer(executor, () -> control.lost(process, reason));
+      Uninterruptibles.sleepUninterruptibly(HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +69,7 @@ public final class MachineWatch implements AutoCloseable {
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-machine");
   private final AtomicBoolean surveying = new AtomicBoolean();
   private final AtomicBoolean outdated = new AtomicBoolean();
+  private final Set<String> nearLimit = ConcurrentHashMap.newKeySet();
   private long nextSurveyMillis;
   private volatile Optional<Watch> watch = Optional.empty();
   private volatile Optional<Measuring> measuring = Optional.empty();
@@ -86,7 +88,7 @@ public final class MachineWatch implements AutoCloseable {
 
   /**
    * @param isStarting true for a group whose process this server is starting
-   * @param ending receives a process and the reason just before it is killed; must not block
+   * @param ending receives a process and the reason just before it is killed; returns within 50 ms
    * @param closeMillis how long the interpreters of a process may take to close
    * @param executor runs what may block
    */
@@ -159,12 +161,18 @@ public final class MachineWatch implements AutoCloseable {
 
   /**
    * True if a process that this server manages has computed for most of the last 25 s. For a
-   * process on another machine, the answer is about 10 s old. False if no server measures it.
+   * process on another machine, the answer is about 10 s old. Also true while the server there does
+   * not measure it, because it is stopped.
    */
   public boolean isBusy(ProcessRef process) {
     return measurement(process.getInterpreterGroupId())
-        .filter(it -> it.getEpoch() == process.getEpoch() && it.isBusy())
-        .isPresent();
+        .map(it -> it.getEpoch() == process.getEpoch() && it.isBusy())
+        .orElseGet(() -> otherMachines.containsKey(process.getInterpreterGroupId()));
+  }
+
+  /** The interpreter groups whose warning about their memory limit still applies. */
+  public Set<String> nearLimit() {
+    return Set.copyOf(nearLimit);
   }
 
   private Optional<ProcessMeasurement> measurement(String group) {
@@ -433,7 +441,11 @@ public final class MachineWatch implements AutoCloseable {
             ProcessGauge gauge =
                 gauges.computeIfAbsent(process, any -> new ProcessGauge(use, now()));
             ProcessGauge.Step step = gauge.next(use, limit, now());
+            if (!gauge.isWarned()) {
+              nearLimit.remove(process.interpreterGroupId());
+            }
             if (step == ProcessGauge.Step.WARN) {
+              nearLimit.add(process.interpreterGroupId());
               warn(entry.get(), use.memoryBytes, limit);
             } else if (step == ProcessGauge.Step.END) {
               kill(process, usedText(use.memoryBytes) + ", and its limit is " + limitText(limit));
@@ -526,6 +538,7 @@ public final class MachineWatch implements AutoCloseable {
   private void publish(Map<String, ProcessMeasurement> next) {
     Map<String, ProcessMeasurement> last = measured;
     measured = next;
+    nearLimit.retainAll(next.keySet());
     next.forEach(
         (group, now) -> {
           ProcessMeasurement before = last.get(group);

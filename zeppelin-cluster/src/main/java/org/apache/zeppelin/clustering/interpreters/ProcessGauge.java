@@ -99,4 +99,8 @@ final class ProcessGauge {
     }
     return memoryBytes > 0 ? measurement.setMemoryUsed(memoryBytes) : measurement;
   }
+
+  boolean isWarned() {
+    return warned;
+  }
 }

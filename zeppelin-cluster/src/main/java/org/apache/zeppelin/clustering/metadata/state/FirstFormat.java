@@ -107,7 +107,10 @@ public final class FirstFormat {
       LoginEntry login = value.getLogin();
       return login.isSetTicketOnly() || login.isSetConnected() || login.isSetRoles();
     }
-    return value.isSetProcess() && value.getProcess().isSetProperties();
+    return value.isSetProcess()
+        && (value.getProcess().isSetProperties()
+            || value.getProcess().isSetSilent()
+            || value.getProcess().isSetLauncher());
   }
 
   private static Command withoutLaterFields(Command command) {
@@ -116,6 +119,8 @@ public final class FirstFormat {
     if (value.isSetProcess()) {
       // They come from %conf paragraphs, which format 1 does not share.
       value.getProcess().unsetProperties();
+      value.getProcess().unsetSilent();
+      value.getProcess().unsetLauncher();
     } else {
       pack(value.getLogin());
     }

@@ -88,8 +88,9 @@ public class DiskDecisionTest {
   public void aServerWhoseDiskStaysSlowWithdrawsUntilItIsFast() {
     assertEquals(Level.SLOW, run(10, 4_500, 0, 0));
     assertEquals(Level.WITHDRAWN, run(15, 4_500, 0, 0));
-    run(60, 3_000, 0, 0);
-    assertEquals(Set.of(Level.WITHDRAWN), seen);
+    for (int second = 0; second < 60; second++) {
+      assertEquals(Level.WITHDRAWN, run(1, 3_000, 0, 0));
+    }
     assertEquals(Level.OK, run(6, 0, 0, 0));
   }
 
