@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A mark consists of that for {@link ReceivedParagraphs} and the interpreter group.
  */
+@TouchesZeppelin("let a paragraph wait for a silent machine")
 final class SendMarks {
   private static final Logger LOGGER = LoggerFactory.getLogger(SendMarks.class);
 
