@@ -42,6 +42,8 @@ public class IdleSparkIT {
             "--set",
             "zeppelin.cluster.idle.check.ms=200",
             "--set",
+            "zeppelin.cluster.idle.cpu.percent=0",
+            "--set",
             "zeppelin.cluster.heartbeat.interval.ms=300")) {
       cluster.awaitOnline(1);
       cluster.changeSetting(

@@ -117,7 +117,7 @@ public class SilentMachineIT {
       String whole = cluster.note(3, "whole", set("blip"));
       Started middle = new Started(whole, cluster.paragraph(3, whole, threeLines(whole, "blip")));
       Started last = new Started(whole, cluster.paragraph(3, whole, get("blip")));
-      cluster.post(3, "/notebook/job/" + whole + "?blocking=false", Map.of());
+      cluster.post(3, "/notebook/job/" + whole + "?blocking=false", null);
       middle.await("RUNNING");
       List<Started> running =
           List.of(printing(1, watched, "blip"), printing(3, ofSick, "blip"), middle);

@@ -95,5 +95,29 @@ public class SparkIT {
     cluster.put(third, "/interpreter/setting/restart/spark", null);
     cluster.await("end of the driver", driver::isAlive, alive -> !alive);
     cluster.await("the end of the process", () -> cluster.processes(owner), List::isEmpty);
+    cluster.script("start", String.valueOf(manager));
+    cluster.awaitOnline(SERVERS);
+  }
+
+  @Test
+  public void aDrainWithRestartWaitsForAStreamingQueryAndNamesIt() throws Exception {
+    cluster.run(1, "%spark stream sales").success();
+    String id = cluster.process(1, "spark").get("server").getAsString();
+    int other = cluster.numberOf(1, id) % SERVERS + 1;
+    CommandLine.run(cluster, other, "drain", id, "--processes", "restart");
+    try {
+      cluster.await(
+          "the name of the query",
+          () -> CommandLine.run(cluster, other, "servers"),
+          said -> said.contains("waiting for spark-shared_process (streaming queries: sales)"));
+      cluster.await(
+          "a waiting driver below the default of idle.cpu.percent",
+          () -> cluster.statusOfProcess("spark"),
+          it -> it.has("cpuUsed") && it.get("cpuUsed").getAsLong() < 100);
+      cluster.run(other, "%spark stop").success();
+      cluster.await("the end of the process", () -> cluster.processes(other), List::isEmpty);
+    } finally {
+      CommandLine.run(cluster, other, "undrain", id);
+    }
   }
 }

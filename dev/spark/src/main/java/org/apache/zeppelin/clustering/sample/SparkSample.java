@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.api.java.UDF1;
+import org.apache.spark.sql.streaming.StreamingQuery;
+import org.apache.spark.sql.streaming.Trigger;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -17,7 +20,8 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
 /**
  * Interpreter for tests with Spark. It executes each line of a paragraph as SQL in the Spark
  * session of its process, and prints each row when it is available. The SQL function {@code
- * pause(millis)} delays a query.
+ * pause(millis)} delays a query. The line {@code stream NAME} starts a streaming query, and {@code
+ * stop} ends all.
  */
 public final class SparkSample extends Interpreter {
 
@@ -45,6 +49,9 @@ public final class SparkSample extends Interpreter {
     spark.sparkContext().setJobGroup(context.getParagraphId(), "", true);
     try {
       for (String statement : paragraph.trim().split("\n")) {
+        if (controlsStreams(statement)) {
+          continue;
+        }
         Iterator<Row> rows = spark.sql(statement).toLocalIterator();
         while (rows.hasNext()) {
           context.out.write(rows.next().mkString("\t") + "\n");
@@ -52,9 +59,30 @@ public final class SparkSample extends Interpreter {
         }
       }
       return new InterpreterResult(InterpreterResult.Code.SUCCESS);
-    } catch (IOException e) {
+    } catch (IOException | TimeoutException e) {
       throw new InterpreterException(e);
     }
+  }
+
+  private boolean controlsStreams(String line) throws TimeoutException {
+    if (line.startsWith("stream ")) {
+      spark
+          .readStream()
+          .format("rate")
+          .load()
+          .writeStream()
+          .queryName(line.substring("stream ".length()))
+          .format("noop")
+          .trigger(Trigger.ProcessingTime(1, TimeUnit.HOURS))
+          .start();
+    } else if (line.equals("stop")) {
+      for (StreamingQuery query : spark.streams().active()) {
+        query.stop();
+      }
+    } else {
+      return false;
+    }
+    return true;
   }
 
   @Override

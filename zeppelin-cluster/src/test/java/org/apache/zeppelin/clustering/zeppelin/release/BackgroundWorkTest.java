@@ -5,6 +5,9 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.helium.ApplicationException;
 import org.junit.Test;
 
@@ -26,5 +29,25 @@ public class BackgroundWorkTest {
       driver.destroyForcibly().waitFor();
     }
     work.unload();
+  }
+
+  @Test
+  public void itNamesStreamingQueriesByTheirThreads() throws InterruptedException {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    List<Thread> queries =
+        List.of(
+            DaemonThreads.start(
+                "stream execution thread for sales [id = 1a, runId = 2b]", end::join),
+            DaemonThreads.start("stream execution thread for [id = 3c, runId = 4d]", end::join));
+    try {
+      assertEquals(
+          BackgroundWork.ACTIVE + "streaming queries: 3c, sales",
+          assertThrows(ApplicationException.class, new BackgroundWork(null)::unload).getMessage());
+    } finally {
+      end.complete(null);
+      for (Thread query : queries) {
+        query.join();
+      }
+    }
   }
 }
