@@ -113,7 +113,7 @@ service ClusterManagerService {
 
   /** Closes a session; the last one stops the process. */
   void closeSession(1: ProcessRef process, 2: string sessionId)
-      throws (1: StaleException stale, 2: UnavailableException unavailable),
+      throws (1: StaleException stale, 2: UnavailableException unavailable, 3: RefusedException refused),
 
   void stopProcess(1: ProcessRef process)
       throws (1: StaleException stale, 2: UnavailableException unavailable),

@@ -38,7 +38,7 @@ public class ClusterManagerService {
      * @param process
      * @param sessionId
      */
-    public void closeSession(ProcessRef process, java.lang.String sessionId) throws StaleException, UnavailableException, org.apache.thrift.TException;
+    public void closeSession(ProcessRef process, java.lang.String sessionId) throws StaleException, UnavailableException, RefusedException, org.apache.thrift.TException;
 
     public void stopProcess(ProcessRef process) throws StaleException, UnavailableException, org.apache.thrift.TException;
 
@@ -231,7 +231,7 @@ public class ClusterManagerService {
     }
 
     @Override
-    public void closeSession(ProcessRef process, java.lang.String sessionId) throws StaleException, UnavailableException, org.apache.thrift.TException
+    public void closeSession(ProcessRef process, java.lang.String sessionId) throws StaleException, UnavailableException, RefusedException, org.apache.thrift.TException
     {
       send_closeSession(process, sessionId);
       recv_closeSession();
@@ -245,7 +245,7 @@ public class ClusterManagerService {
       sendBase("closeSession", args);
     }
 
-    public void recv_closeSession() throws StaleException, UnavailableException, org.apache.thrift.TException
+    public void recv_closeSession() throws StaleException, UnavailableException, RefusedException, org.apache.thrift.TException
     {
       closeSession_result result = new closeSession_result();
       receiveBase(result, "closeSession");
@@ -254,6 +254,9 @@ public class ClusterManagerService {
       }
       if (result.unavailable != null) {
         throw result.unavailable;
+      }
+      if (result.refused != null) {
+        throw result.refused;
       }
       return;
     }
@@ -611,7 +614,7 @@ public class ClusterManagerService {
       }
 
       @Override
-      public Void getResult() throws StaleException, UnavailableException, org.apache.thrift.TException {
+      public Void getResult() throws StaleException, UnavailableException, RefusedException, org.apache.thrift.TException {
         if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
           throw new java.lang.IllegalStateException("Method call not finished!");
         }
@@ -1070,6 +1073,8 @@ public class ClusterManagerService {
           result.stale = stale;
         } catch (UnavailableException unavailable) {
           result.unavailable = unavailable;
+        } catch (RefusedException refused) {
+          result.refused = refused;
         }
         return result;
       }
@@ -1672,6 +1677,10 @@ public class ClusterManagerService {
             } else if (e instanceof UnavailableException) {
               result.unavailable = (UnavailableException) e;
               result.setUnavailableIsSet(true);
+              msg = result;
+            } else if (e instanceof RefusedException) {
+              result.refused = (RefusedException) e;
+              result.setRefusedIsSet(true);
               msg = result;
             } else if (e instanceof org.apache.thrift.transport.TTransportException) {
               _LOGGER.error("TTransportException inside handler", e);
@@ -5868,17 +5877,20 @@ public class ClusterManagerService {
 
     private static final org.apache.thrift.protocol.TField STALE_FIELD_DESC = new org.apache.thrift.protocol.TField("stale", org.apache.thrift.protocol.TType.STRUCT, (short)1);
     private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)2);
+    private static final org.apache.thrift.protocol.TField REFUSED_FIELD_DESC = new org.apache.thrift.protocol.TField("refused", org.apache.thrift.protocol.TType.STRUCT, (short)3);
 
     private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new closeSession_resultStandardSchemeFactory();
     private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new closeSession_resultTupleSchemeFactory();
 
     private @org.apache.thrift.annotation.Nullable StaleException stale; // required
     private @org.apache.thrift.annotation.Nullable UnavailableException unavailable; // required
+    private @org.apache.thrift.annotation.Nullable RefusedException refused; // required
 
     /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
     public enum _Fields implements org.apache.thrift.TFieldIdEnum {
       STALE((short)1, "stale"),
-      UNAVAILABLE((short)2, "unavailable");
+      UNAVAILABLE((short)2, "unavailable"),
+      REFUSED((short)3, "refused");
 
       private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -5898,6 +5910,8 @@ public class ClusterManagerService {
             return STALE;
           case 2: // UNAVAILABLE
             return UNAVAILABLE;
+          case 3: // REFUSED
+            return REFUSED;
           default:
             return null;
         }
@@ -5948,6 +5962,8 @@ public class ClusterManagerService {
           new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, StaleException.class)));
       tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
           new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, UnavailableException.class)));
+      tmpMap.put(_Fields.REFUSED, new org.apache.thrift.meta_data.FieldMetaData("refused", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RefusedException.class)));
       metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
       org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(closeSession_result.class, metaDataMap);
     }
@@ -5957,11 +5973,13 @@ public class ClusterManagerService {
 
     public closeSession_result(
       StaleException stale,
-      UnavailableException unavailable)
+      UnavailableException unavailable,
+      RefusedException refused)
     {
       this();
       this.stale = stale;
       this.unavailable = unavailable;
+      this.refused = refused;
     }
 
     /**
@@ -5974,6 +5992,9 @@ public class ClusterManagerService {
       if (other.isSetUnavailable()) {
         this.unavailable = new UnavailableException(other.unavailable);
       }
+      if (other.isSetRefused()) {
+        this.refused = new RefusedException(other.refused);
+      }
     }
 
     @Override
@@ -5985,6 +6006,7 @@ public class ClusterManagerService {
     public void clear() {
       this.stale = null;
       this.unavailable = null;
+      this.refused = null;
     }
 
     @org.apache.thrift.annotation.Nullable
@@ -6037,6 +6059,31 @@ public class ClusterManagerService {
       }
     }
 
+    @org.apache.thrift.annotation.Nullable
+    public RefusedException getRefused() {
+      return this.refused;
+    }
+
+    public closeSession_result setRefused(@org.apache.thrift.annotation.Nullable RefusedException refused) {
+      this.refused = refused;
+      return this;
+    }
+
+    public void unsetRefused() {
+      this.refused = null;
+    }
+
+    /** Returns true if field refused is set (has been assigned a value) and false otherwise */
+    public boolean isSetRefused() {
+      return this.refused != null;
+    }
+
+    public void setRefusedIsSet(boolean value) {
+      if (!value) {
+        this.refused = null;
+      }
+    }
+
     @Override
     public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
       switch (field) {
@@ -6056,6 +6103,14 @@ public class ClusterManagerService {
         }
         break;
 
+      case REFUSED:
+        if (value == null) {
+          unsetRefused();
+        } else {
+          setRefused((RefusedException)value);
+        }
+        break;
+
       }
     }
 
@@ -6068,6 +6123,9 @@ public class ClusterManagerService {
 
       case UNAVAILABLE:
         return getUnavailable();
+
+      case REFUSED:
+        return getRefused();
 
       }
       throw new java.lang.IllegalStateException();
@@ -6085,6 +6143,8 @@ public class ClusterManagerService {
         return isSetStale();
       case UNAVAILABLE:
         return isSetUnavailable();
+      case REFUSED:
+        return isSetRefused();
       }
       throw new java.lang.IllegalStateException();
     }
@@ -6120,6 +6180,15 @@ public class ClusterManagerService {
           return false;
       }
 
+      boolean this_present_refused = true && this.isSetRefused();
+      boolean that_present_refused = true && that.isSetRefused();
+      if (this_present_refused || that_present_refused) {
+        if (!(this_present_refused && that_present_refused))
+          return false;
+        if (!this.refused.equals(that.refused))
+          return false;
+      }
+
       return true;
     }
 
@@ -6134,6 +6203,10 @@ public class ClusterManagerService {
       hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
       if (isSetUnavailable())
         hashCode = hashCode * 8191 + unavailable.hashCode();
+
+      hashCode = hashCode * 8191 + ((isSetRefused()) ? 131071 : 524287);
+      if (isSetRefused())
+        hashCode = hashCode * 8191 + refused.hashCode();
 
       return hashCode;
     }
@@ -6162,6 +6235,16 @@ public class ClusterManagerService {
       }
       if (isSetUnavailable()) {
         lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetRefused(), other.isSetRefused());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetRefused()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.refused, other.refused);
         if (lastComparison != 0) {
           return lastComparison;
         }
@@ -6202,6 +6285,14 @@ public class ClusterManagerService {
         sb.append("null");
       } else {
         sb.append(this.unavailable);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("refused:");
+      if (this.refused == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.refused);
       }
       first = false;
       sb.append(")");
@@ -6269,6 +6360,15 @@ public class ClusterManagerService {
                   org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
                 }
                 break;
+              case 3: // REFUSED
+                if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                  struct.refused = new RefusedException();
+                  struct.refused.read(iprot);
+                  struct.setRefusedIsSet(true);
+                } else { 
+                  org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+                }
+                break;
               default:
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
@@ -6298,6 +6398,11 @@ public class ClusterManagerService {
           struct.unavailable.write(oprot);
           oprot.writeFieldEnd();
         }
+        if (struct.refused != null) {
+          oprot.writeFieldBegin(REFUSED_FIELD_DESC);
+          struct.refused.write(oprot);
+          oprot.writeFieldEnd();
+        }
         oprot.writeFieldStop();
         oprot.writeStructEnd();
       }
@@ -6323,12 +6428,18 @@ public class ClusterManagerService {
         if (struct.isSetUnavailable()) {
           optionals.set(1);
         }
-        oprot.writeBitSet(optionals, 2);
+        if (struct.isSetRefused()) {
+          optionals.set(2);
+        }
+        oprot.writeBitSet(optionals, 3);
         if (struct.isSetStale()) {
           struct.stale.write(oprot);
         }
         if (struct.isSetUnavailable()) {
           struct.unavailable.write(oprot);
+        }
+        if (struct.isSetRefused()) {
+          struct.refused.write(oprot);
         }
       }
 
@@ -6337,7 +6448,7 @@ public class ClusterManagerService {
         prot.incrementRecursionDepth();
         try {
           org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-          java.util.BitSet incoming = iprot.readBitSet(2);
+          java.util.BitSet incoming = iprot.readBitSet(3);
           if (incoming.get(0)) {
             struct.stale = new StaleException();
             struct.stale.read(iprot);
@@ -6347,6 +6458,11 @@ public class ClusterManagerService {
             struct.unavailable = new UnavailableException();
             struct.unavailable.read(iprot);
             struct.setUnavailableIsSet(true);
+          }
+          if (incoming.get(2)) {
+            struct.refused = new RefusedException();
+            struct.refused.read(iprot);
+            struct.setRefusedIsSet(true);
           }
         } finally {
           prot.decrementRecursionDepth();
