@@ -134,6 +134,12 @@ public class SilentMachineIT {
         for (Started run : running) {
           run.awaitNotice();
         }
+        running.get(1).await("RUNNING");
+        cluster.await(
+            "the notice as a result, which the new web interface needs",
+            () -> browser.heard("PARAGRAPH").toString(),
+            all -> all.contains("Waiting for machine"));
+        assertEquals(cluster.id(3), cluster.statusOfProcess("blip").get("machine").getAsString());
         Started cancelled = new Started(2, idle, "%blip " + (python ? "x = 0" : "set x 0"));
         cancelled.awaitNotice();
         cluster.delete(2, "/notebook/job/" + idle + "/" + cancelled.paragraph);

@@ -64,12 +64,13 @@ final class SchedulerHooks {
   }
 
   /**
-   * Corrects two cases in which a run is neither shown nor saved as RUNNING (0.10.0 to 0.12.1).
+   * Corrects three cases in which a run is neither shown nor saved as RUNNING (0.10.0 to 0.12.1).
    *
    * <ul>
    *   <li>The scheduler of a whole note asks the interpreter of its first paragraph about all.
    *   <li>A process can still report the final status of the paragraph's last run. Zeppelin then
    *       stops polling.
+   *   <li>It also stops when a call fails, although the run can wait for a silent machine.
    * </ul>
    */
   static final class Polled {
@@ -92,20 +93,33 @@ final class SchedulerHooks {
         return last;
       }
       RemoteInterpreter remote = (RemoteInterpreter) own;
-      if (remote.isOpened() && Job.Status.RUNNING.name().equals(remote.getStatus(job.getId()))) {
+      boolean runs;
+      try {
+        runs = remote.isOpened() && Job.Status.RUNNING.name().equals(remote.getStatus(job.getId()));
+      } catch (RuntimeException e) {
+        // The run reports a failure that lasts.
+        runs = false;
+      }
+      if (runs) {
         runner.onStatusChange(job, Job.Status.PENDING, Job.Status.RUNNING);
         return Job.Status.RUNNING;
       }
       return job.getStatus();
     }
 
-    @Advice.OnMethodExit
+    @Advice.OnMethodExit(onThrowable = RuntimeException.class)
     static void exit(
         @Advice.Enter Job.Status asked,
+        @Advice.Thrown(readOnly = false) RuntimeException failure,
         @Advice.FieldValue("job") Job<?> job,
         @Advice.Return(readOnly = false) Job.Status status) {
       if (asked != null) {
         status = asked;
+      } else if (failure != null) {
+        if (ClusterHooks.cluster() != null) {
+          failure = null;
+          status = job.getStatus();
+        }
       } else if (ClusterHooks.cluster() != null
           && status.isCompleted()
           && job.getStatus().isPending()) {

@@ -51,7 +51,9 @@ public final class MachineReports {
 
   /** Id of the server on whose machine the process runs; empty if unknown. */
   public Optional<String> machine(Entry process) {
-    return measurer(process).or(() -> ofManager(process).map(ProcessDetails::getMachine));
+    return measurer(process)
+        .or(() -> Optional.ofNullable(process.getValue().getProcess().getLauncher()))
+        .or(() -> ofManager(process).map(ProcessDetails::getMachine));
   }
 
   /** Id of the server whose load includes the process. */

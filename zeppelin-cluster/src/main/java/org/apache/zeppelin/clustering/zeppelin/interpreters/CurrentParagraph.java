@@ -15,6 +15,7 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.socket.NotebookServer;
 
 /**
  * Stores which paragraph the current thread runs, and in which process. If the start of a process
@@ -40,9 +41,6 @@ public final class CurrentParagraph {
 
   /** The runs that have begun again. The scheduler of their next interpreter has no such job. */
   private final Map<Thread, BegunAgain> begunAgain = new ConcurrentHashMap<>();
-
-  /** Set if the thread with which Zeppelin follows the status of the run has failed. */
-  private final ThreadLocal<Boolean> unwatched = new ThreadLocal<>();
 
   private final ThreadLocal<String> recoveredGroup = new ThreadLocal<>();
   private final Supplier<RemoteInterpreterProcessListener> listener;
@@ -82,7 +80,7 @@ public final class CurrentParagraph {
     process.remove();
     timesSent.remove();
     unsentBegins.remove();
-    unwatched.remove();
+
     begunAgain.remove(Thread.currentThread());
   }
 
@@ -131,9 +129,8 @@ public final class CurrentParagraph {
         .collect(Collectors.toList());
   }
 
-  /** Called when the run waits for a silent process. Returns true if it was never sent. */
-  boolean waitsUnsent() {
-    unwatched.set(true);
+  /** True if no process can have received the run of the calling thread. */
+  boolean isUnsent() {
     return unsentBegins.get() != null;
   }
 
@@ -141,7 +138,7 @@ public final class CurrentParagraph {
   public void sends() {
     Integer begins = unsentBegins.get();
     unsentBegins.remove();
-    if (begins != null && (begins > 1 || unwatched.get() != null)) {
+    if (begins != null && begins > 1) {
       // Zeppelin requests the status of the run from the process that has ended.
       Paragraph paragraph = running.get();
       synchronized (paragraph) {
@@ -240,7 +237,7 @@ public final class CurrentParagraph {
     return new Notice(Optional.ofNullable(paragraph));
   }
 
-  /** Text that a paragraph shows in place of its output while the start of its process waits. */
+  /** Text that a paragraph shows in place of its output while it waits for its process. */
   final class Notice {
     private final Optional<Paragraph> paragraph;
     private volatile boolean shown;
@@ -257,10 +254,15 @@ public final class CurrentParagraph {
       paragraph.ifPresent(
           p -> {
             shown = true;
+            // The new web interface shows no live output, only a result that follows an empty one.
+            output.onOutputClear(p.getNote().getId(), p.getId());
             output.onOutputUpdated(
                 p.getNote().getId(), p.getId(), 0, InterpreterResult.Type.TEXT, line + "\n");
             // Also for browsers that open the note, and REST calls, during the wait.
             output.checkpointOutput(p.getNote().getId(), p.getId());
+            if (output instanceof NotebookServer) {
+              ((NotebookServer) output).broadcastParagraph(p.getNote(), p, null);
+            }
           });
     }
 

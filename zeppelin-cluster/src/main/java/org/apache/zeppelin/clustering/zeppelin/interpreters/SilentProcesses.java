@@ -64,7 +64,7 @@ public final class SilentProcesses implements ProcessUse.Patience {
     }
 
     Interpreter used = run.getInterpreter();
-    boolean unsent = current.waitsUnsent();
+    boolean unsent = current.isUnsent();
     if (unsent) {
       // Otherwise, a user who cancels the run would call the process.
       run.setInterpreter(null);
@@ -140,7 +140,7 @@ public final class SilentProcesses implements ProcessUse.Patience {
             || !(silent(ref).isPresent() || (inTime && isSilence(e)))) {
           throw e;
         }
-        current.waitsUnsent();
+
         cluster.use().awaitSilent(ref);
       }
     }

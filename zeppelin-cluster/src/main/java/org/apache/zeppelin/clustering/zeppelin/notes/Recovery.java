@@ -13,9 +13,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -205,6 +207,18 @@ public final class Recovery {
         name ->
             paragraph.setAuthenticationInfo(new AuthenticationInfo(name, roles.apply(name), "")));
     continueRun(noteId, paragraph);
+    synchronized (paragraph) {
+      // Zeppelin has queued it, and a silent process cannot report that it runs. A later owner
+      // would not continue a paragraph that is saved as PENDING.
+      if (paragraph.getStatus() == Job.Status.PENDING
+          && Optional.ofNullable(
+                  ZeppelinIdle.groupOf(paragraph, clientSessions.apply(noteId).orElse(null)))
+              .flatMap(cluster.processes()::running)
+              .filter(ProcessEntry::isSilent)
+              .isPresent()) {
+        paragraph.setStatus(Job.Status.RUNNING);
+      }
+    }
   }
 
   /** Asks the process for the result of a paragraph that a former owner has sent. */
