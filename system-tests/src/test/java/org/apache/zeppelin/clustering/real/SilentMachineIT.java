@@ -137,8 +137,11 @@ public class SilentMachineIT {
         running.get(1).await("RUNNING");
         cluster.await(
             "the notice as a result, which the new web interface needs",
-            () -> browser.heard("PARAGRAPH").toString(),
-            all -> all.contains("Waiting for machine"));
+            () -> browser.heard("PARAGRAPH"),
+            all ->
+                all.stream()
+                    .map(Object::toString)
+                    .anyMatch(it -> it.contains("Waiting for machine") && it.contains("PENDING")));
         assertEquals(cluster.id(3), cluster.statusOfProcess("blip").get("machine").getAsString());
         Started cancelled = new Started(2, idle, "%blip " + (python ? "x = 0" : "set x 0"));
         cancelled.awaitNotice();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -16,6 +17,8 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.socket.NotebookServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores which paragraph the current thread runs, and in which process. If the start of a process
@@ -28,6 +31,8 @@ public final class CurrentParagraph {
    * Local property of a paragraph. Zeppelin sets it to ask a process for a run that exists already.
    */
   public static final String RECOVER = "isRecover";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(CurrentParagraph.class);
 
   /** How often a run can begin, if each time its process ends before it receives the run. */
   private static final int MOST_BEGINS = 3;
@@ -247,30 +252,52 @@ public final class CurrentParagraph {
     }
 
     void show(String line) {
-      RemoteInterpreterProcessListener output = listener.get();
-      if (output == null) {
-        return;
-      }
-      paragraph.ifPresent(
-          p -> {
-            shown = true;
+      shown = true;
+      send(
+          (output, p) -> {
             // The new web interface shows no live output, only a result that follows an empty one.
             output.onOutputClear(p.getNote().getId(), p.getId());
             output.onOutputUpdated(
                 p.getNote().getId(), p.getId(), 0, InterpreterResult.Type.TEXT, line + "\n");
             // Also for browsers that open the note, and REST calls, during the wait.
             output.checkpointOutput(p.getNote().getId(), p.getId());
-            if (output instanceof NotebookServer) {
-              ((NotebookServer) output).broadcastParagraph(p.getNote(), p, null);
+          });
+      broadcast();
+    }
+
+    /**
+     * Sends the paragraph to its pages. The new web interface ignores results while it is RUNNING.
+     */
+    void broadcast() {
+      send(
+          (output, p) -> {
+            NotebookServer server = (NotebookServer) output;
+            if (p.getStatus() == Job.Status.RUNNING) {
+              Paragraph waiting = new Paragraph(p);
+              waiting.setStatusWithoutNotification(Job.Status.PENDING);
+              server.broadcastParagraph(p.getNote(), waiting, null);
             }
+            server.broadcastParagraph(p.getNote(), p, null);
           });
     }
 
     /** Removes the text after the wait. */
     void remove() {
+      if (shown) {
+        send((output, p) -> output.onOutputClear(p.getNote().getId(), p.getId()));
+        broadcast();
+      }
+    }
+
+    /** Neither fails the run, nor changes a note that was loaded again meanwhile. */
+    private void send(BiConsumer<RemoteInterpreterProcessListener, Paragraph> step) {
       RemoteInterpreterProcessListener output = listener.get();
-      if (shown && output != null) {
-        paragraph.ifPresent(p -> output.onOutputClear(p.getNote().getId(), p.getId()));
+      try {
+        paragraph
+            .filter(p -> output != null && !p.getNote().isRemoved())
+            .ifPresent(p -> step.accept(output, p));
+      } catch (RuntimeException e) {
+        LOGGER.info("Reason for waiting not shown in a paragraph: {}", e.toString());
       }
     }
   }

@@ -27,6 +27,9 @@ import org.apache.zeppelin.notebook.Paragraph;
  */
 @TouchesZeppelin("let a paragraph wait for a silent machine")
 public final class SilentProcesses implements ProcessUse.Patience {
+  /** A page can miss the notice while it follows the note to its next owner. */
+  private static final int WAITS_PER_NOTICE = 3;
+
   private final InterpreterCluster cluster;
   private final CurrentParagraph current;
   private final LiveOutput output;
@@ -69,19 +72,12 @@ public final class SilentProcesses implements ProcessUse.Patience {
       // Otherwise, a user who cancels the run would call the process.
       run.setInterpreter(null);
     }
-    CurrentParagraph.Notice notice = show(run, process.get());
     try {
-      while (silent(ref).isPresent()) {
-        if (current.hasStopped()) {
-          throw new IOException("The run was cancelled while it waited for machine " + machine);
-        }
-        cluster.use().awaitSilent(ref);
-      }
+      await(ref, run, current::hasStopped);
     } finally {
       if (run.getInterpreter() == null) {
         run.setInterpreter(used);
       }
-      notice.remove();
     }
     if (!unsent) {
       output.showAgain();
@@ -90,20 +86,32 @@ public final class SilentProcesses implements ProcessUse.Patience {
   }
 
   /**
-   * The same for the thread that continues the run of a whole note, before it asks the process
-   * about the last paragraph.
+   * Waits on any thread, such as the one that continues the run of a whole note.
    *
-   * @param sent shows the notice; null if it was removed
+   * @param waiting shows the notice; null if it was removed
+   * @throws IOException when the run is stopped
    */
-  public void await(ProcessRef ref, Paragraph sent, BooleanSupplier left) throws IOException {
-    Optional<CurrentParagraph.Notice> notice = silent(ref).map(process -> show(sent, process));
-    while (silent(ref).isPresent()) {
-      if (left.getAsBoolean()) {
-        throw new IOException("this server no longer has the run");
-      }
-      cluster.use().awaitSilent(ref);
+  public void await(ProcessRef ref, Paragraph waiting, BooleanSupplier stopped) throws IOException {
+    Optional<ProcessEntry> process = silent(ref);
+    if (process.isEmpty()) {
+      return;
     }
-    notice.ifPresent(CurrentParagraph.Notice::remove);
+    CurrentParagraph.Notice notice = show(waiting, process.get());
+    try {
+      for (int waits = 1; silent(ref).isPresent(); waits++) {
+        if (stopped.getAsBoolean()) {
+          throw new IOException(
+              "The run was cancelled while it waited for machine "
+                  + ProcessLife.machineOf(process.get()));
+        }
+        if (waits % WAITS_PER_NOTICE == 0) {
+          notice.broadcast();
+        }
+        cluster.use().awaitSilent(ref);
+      }
+    } finally {
+      notice.remove();
+    }
   }
 
   private CurrentParagraph.Notice show(Paragraph paragraph, ProcessEntry process) {
