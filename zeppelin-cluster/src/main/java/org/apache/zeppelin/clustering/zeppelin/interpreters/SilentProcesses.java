@@ -118,7 +118,7 @@ public final class SilentProcesses implements ProcessUse.Patience {
     CurrentParagraph.Notice notice = current.notice(paragraph);
     notice.show(
         String.format(
-            "Waiting for machine %s: interpreter %s does not answer there. Its variables are kept"
+            "Waiting for machine %s: interpreter %s does not answer there.\nIts variables are kept"
                 + " for %s. To go on without them, restart the interpreter.",
             ProcessLife.machineOf(process),
             process.getSettingName(),
