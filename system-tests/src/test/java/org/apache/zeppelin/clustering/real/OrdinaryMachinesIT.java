@@ -64,7 +64,8 @@ public class OrdinaryMachinesIT {
   public void noServerHasRunOutOfMemory() throws Exception {
     for (int server = 1; server <= 3; server++) {
       assertEquals(
-          "", on(server, "grep -h -m 1 -A 20 OutOfMemoryError logs/zeppelin.log logs/console.log"));
+          "",
+          on(server, "grep -ah -m 1 -A 20 OutOfMemoryError logs/zeppelin.log logs/console.log"));
     }
   }
 
@@ -75,7 +76,7 @@ public class OrdinaryMachinesIT {
       assertContains("127.0.1.1", on(server, "getent ahostsv4 $HOSTNAME"));
       assertEquals(pid, cluster.run(server, "%sample pid").success());
       assertContains(
-          cluster.host(server), on(server, "grep 'Event server announced' logs/zeppelin.log"));
+          cluster.host(server), on(server, "grep -a 'Event server announced' logs/zeppelin.log"));
     }
     assertContains(
         cluster.host(3).replaceFirst("3$", ""),
@@ -136,7 +137,7 @@ public class OrdinaryMachinesIT {
         cluster.script("resume", String.valueOf(third));
       }
     }
-    assertContains("queue is full", on(owner, "grep 'Live output' logs/zeppelin.log"));
+    assertContains("queue is full", on(owner, "grep -a 'Live output' logs/zeppelin.log"));
     try (Browser here = Browser.open(cluster, owner, note);
         Browser distant = Browser.open(cluster, manager, note)) {
       awaitEndOfFlood(here, paragraph, 1);
