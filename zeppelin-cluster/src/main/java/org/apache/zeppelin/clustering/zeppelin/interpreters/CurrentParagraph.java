@@ -258,7 +258,7 @@ public final class CurrentParagraph {
       send(
           (output, p) -> {
             // The new web interface shows no live output, only a result that follows an empty one.
-            output.onOutputClear(p.getNote().getId(), p.getId());
+            clear(output, p);
             output.onOutputUpdated(
                 p.getNote().getId(), p.getId(), 0, InterpreterResult.Type.TEXT, line + "\n");
             // Also for browsers that open the note, and REST calls, during the wait.
@@ -283,6 +283,11 @@ public final class CurrentParagraph {
           });
     }
 
+    private void clear(RemoteInterpreterProcessListener output, Paragraph run) {
+      run.getNote().clearParagraphOutput(run.getId());
+      sendState(((NotebookServer) output).getConnectionManager(), run, run);
+    }
+
     /** Zeppelin's own broadcast also resets the forms of the note, in which users may be typing. */
     private void sendState(ConnectionManager pages, Paragraph run, Paragraph state) {
       Message message = new Message(Message.OP.PARAGRAPH).put("paragraph", state);
@@ -296,7 +301,7 @@ public final class CurrentParagraph {
     /** Removes the text after the wait. */
     void remove() {
       if (shown) {
-        send((output, p) -> output.onOutputClear(p.getNote().getId(), p.getId()));
+        send(this::clear);
         broadcast();
       }
     }

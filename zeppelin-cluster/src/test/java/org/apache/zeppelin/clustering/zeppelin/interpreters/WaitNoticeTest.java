@@ -7,7 +7,10 @@ import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
@@ -20,16 +23,32 @@ import org.junit.Test;
 public class WaitNoticeTest {
   @Test
   public void aRepeatedNoticeLeavesTheFormsOfTheNoteAlone() {
-    assertEquals(List.of("note PENDING", "note RUNNING"), messages(false));
+    assertEquals(
+        List.of("note PENDING", "note RUNNING"),
+        messages(false, CurrentParagraph.Notice::broadcast));
   }
 
   @Test
   public void inPersonalisedModeOnlyTheUserOfTheRunReceivesIt() {
-    assertEquals(List.of("ann PENDING", "ann RUNNING"), messages(true));
+    assertEquals(
+        List.of("ann PENDING", "ann RUNNING"), messages(true, CurrentParagraph.Notice::broadcast));
+  }
+
+  @Test
+  public void theStartAndTheEndOfAWaitLeaveTheFormsAloneToo() {
+    List<String> sent =
+        messages(
+            false,
+            notice -> {
+              notice.show("Waiting");
+              notice.remove();
+            });
+    assertEquals(Set.of("note PENDING", "note RUNNING", "Waiting\n"), Set.copyOf(sent));
   }
 
   /** Each with its receiver, and with the status of its paragraph or else its operation. */
-  private static List<String> messages(boolean personalised) {
+  private static List<String> messages(
+      boolean personalised, Consumer<CurrentParagraph.Notice> use) {
     List<String> sent = new ArrayList<>();
     ConnectionManager pages =
         mock(
@@ -47,6 +66,24 @@ public class WaitNoticeTest {
           public ConnectionManager getConnectionManager() {
             return pages;
           }
+
+          @Override
+          public void onOutputClear(String noteId, String paragraphId) {
+            sent.add("the paragraph with the forms of its note");
+          }
+
+          @Override
+          public void onOutputUpdated(
+              String noteId,
+              String paragraphId,
+              int index,
+              InterpreterResult.Type type,
+              String text) {
+            sent.add(text);
+          }
+
+          @Override
+          public void checkpointOutput(String noteId, String paragraphId) {}
         };
     Note note = mock(Note.class);
     when(note.getId()).thenReturn("note");
@@ -55,7 +92,7 @@ public class WaitNoticeTest {
     run.setAuthenticationInfo(new AuthenticationInfo("ann"));
     run.setStatusWithoutNotification(Job.Status.RUNNING);
 
-    new CurrentParagraph(() -> server).notice(run).broadcast();
+    use.accept(new CurrentParagraph(() -> server).notice(run));
 
     return sent;
   }
