@@ -37,6 +37,11 @@ public interface NoteTree {
     return withNote.substring(0, withNote.length() - 1);
   }
 
+  /** True for Zeppelin's trash and the folders in it. Replicas use this, so it never changes. */
+  static boolean isInTrash(String folder) {
+    return folder(folder).startsWith("/~Trash/");
+  }
+
   int size();
 
   Optional<String> path(String noteId);

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ final class TreeRules {
         return moveFolder(
             NoteTree.folder(subject), NoteTree.folder(command.getPath()), command.getActor());
       case REMOVE_FOLDER:
-        return remove(tree().in(subject).keySet(), command.getActor());
+        return remove(affected(subject, command.getActor()).keySet(), command.getActor());
       default:
         throw new IllegalStateException("Unsupported step " + command.getStep());
     }
@@ -159,15 +160,33 @@ final class TreeRules {
     return null;
   }
 
-  /** The actor must also own the notes that are at the new path, unless that is the top folder. */
+  /**
+   * Returns the paths of the notes that a command for a folder changes, by id. All users share the
+   * trash, so the notes of others stay there. An actor who owns none gets all, and thus a refusal.
+   */
+  private Map<String, String> affected(String folder, Set<String> actor) {
+    Map<String, String> all = tree().in(folder);
+    if (actor == null || !sharesFolders() || !NoteTree.isInTrash(folder)) {
+      return all;
+    }
+    Map<String, String> own = new LinkedHashMap<>(all);
+    own.keySet().removeIf(noteId -> !owns(actor, noteId));
+    return own.isEmpty() ? all : own;
+  }
+
+  /** In earlier formats, the actor must own every note in the old folder and in the new one. */
+  private boolean sharesFolders() {
+    return batch.format().number() >= Format.RECORDS;
+  }
+
   private Result moveFolder(String from, String to, Set<String> actor) {
     NoteTree before = tree();
-    Map<String, String> notes = before.in(from);
+    Map<String, String> notes = affected(from, actor);
     if (notes.isEmpty()) {
       return refusal(TreeRefusal.NOT_FOUND, "");
     }
     Set<String> touched = new HashSet<>(notes.keySet());
-    if (actor != null && !to.equals("/")) {
+    if (actor != null && !sharesFolders() && !to.equals("/")) {
       touched.addAll(before.in(to).keySet());
     }
     Result foreign = requireOwner(touched, actor);

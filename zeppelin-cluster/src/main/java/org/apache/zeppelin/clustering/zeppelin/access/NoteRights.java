@@ -71,20 +71,6 @@ public final class NoteRights {
     return access::listingEnds;
   }
 
-  /**
-   * Checks that the user may change folders with these notes.
-   *
-   * @param names the user's name and roles
-   * @throws NotPermittedException if a note belongs to another user
-   * @throws IOException if this server cannot read the permissions, with a message for the user
-   */
-  public void requireOwner(Collection<String> noteIds, Set<String> names) throws IOException {
-    int foreign = noteIds.size() - allowed(Right.OWN, noteIds, names).size();
-    if (foreign > 0) {
-      throw notOwner(foreign);
-    }
-  }
-
   /** The error for a user who changes a folder with this many notes of others. */
   public static NotPermittedException notOwner(int foreign) {
     return new NotPermittedException(

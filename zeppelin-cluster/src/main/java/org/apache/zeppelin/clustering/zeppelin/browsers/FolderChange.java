@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.web.Escapes;
 
-/** Finds the folders that an operation of a browser changes. */
+/** Finds the folder whose notes an operation of a browser changes. */
 final class FolderChange {
 
   private static final String TRASH = "~Trash";
@@ -21,10 +21,10 @@ final class FolderChange {
   /**
    * @param folder path in the message, if any
    * @param destination new path in the message, if any
-   * @return the paths of the folders; empty if a path is invalid: the storage would resolve it to
+   * @return the path of the folder; empty if a path is invalid: the storage would resolve it to
    *     another folder than the list of notes does
    */
-  static Optional<List<String>> of(
+  static Optional<String> of(
       String operation, Optional<String> folder, Optional<String> destination) {
     List<String> paths = new ArrayList<>();
     switch (operation) {
@@ -47,7 +47,6 @@ final class FolderChange {
       default:
         paths.add(folder.orElse(""));
     }
-    List<String> folders = new ArrayList<>();
     for (String path : paths) {
       List<String> parts = parts(path);
       if (!decoded(path).equals(Escapes.decode(decoded(path)))) {
@@ -56,9 +55,8 @@ final class FolderChange {
       if (parts.isEmpty() || parts.stream().anyMatch(FolderChange::leadsElsewhere)) {
         return Optional.empty();
       }
-      folders.add(String.join("/", parts));
     }
-    return Optional.of(folders);
+    return Optional.of(String.join("/", parts(paths.get(0))));
   }
 
   private static boolean leadsElsewhere(String part) {

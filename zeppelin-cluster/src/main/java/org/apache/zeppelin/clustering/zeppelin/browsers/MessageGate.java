@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -75,21 +74,18 @@ public final class MessageGate {
   }
 
   /**
-   * Checks an operation on folders. The state machine checks it again when it applies it.
+   * Checks an operation on a folder. The state machine checks it again when it applies it.
    *
-   * @return the ids of the notes in the folders
-   * @throws NotPermittedException if a note in the folders belongs to another user
+   * @return the ids of the notes that it changes; in the trash, only those of the user
+   * @throws NotPermittedException if it would change a note of another user
    */
-  List<String> admitFolderChange(List<String> folders, TicketContainer.Entry user)
-      throws IOException {
-    NoteTree tree = metadata.latest().notes();
-    List<String> touched =
-        folders.stream()
-            .flatMap(folder -> tree.in(folder).keySet().stream())
-            .distinct()
-            .collect(Collectors.toList());
-    rights.requireOwner(touched, names(user));
-    return touched;
+  List<String> admitFolderChange(String folder, TicketContainer.Entry user) throws IOException {
+    Set<String> all = metadata.latest().notes().in(folder).keySet();
+    List<String> own = rights.allowed(Right.OWN, all, names(user));
+    if (own.size() < all.size() && (own.isEmpty() || !NoteTree.isInTrash(folder))) {
+      throw NoteRights.notOwner(all.size() - own.size());
+    }
+    return own;
   }
 
   static Set<String> names(TicketContainer.Entry user) {

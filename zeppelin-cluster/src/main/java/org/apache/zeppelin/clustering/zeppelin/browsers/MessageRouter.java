@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -185,7 +184,7 @@ public final class MessageRouter {
     }
     if (routing == Routing.FOLDER) {
 
-      audit.about(gate.admitFolderChange(folders(operation, message.text), message.sender));
+      audit.about(gate.admitFolderChange(folder(operation, message.text), message.sender));
       return Optional.of(message.forZeppelin());
     }
     if (!browsers.isRemote(message.socket) && forward(operation, message)) {
@@ -230,7 +229,7 @@ public final class MessageRouter {
         noteId, message.sender.getPrincipal(), message.head.data("id"), routing == Routing.VIEWED);
   }
 
-  private static List<String> folders(Operation operation, String text) throws IOException {
+  private static String folder(Operation operation, String text) throws IOException {
     BrowserMessage message =
         BrowserMessage.parse(text)
             .orElseThrow(

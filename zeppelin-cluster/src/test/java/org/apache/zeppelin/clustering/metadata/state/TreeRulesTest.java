@@ -103,7 +103,8 @@ public class TreeRulesTest {
       if (in(from).isEmpty()) {
         return TreeRefusal.NOT_FOUND;
       }
-      if (!owns(user, in(from)) || !to.isEmpty() && !owns(user, in(to))) {
+      // The shared tree is tested in format 4, which also checks the notes at the new path.
+      if (!owns(user, in(from)) || shared && !to.isEmpty() && !owns(user, in(to))) {
         return TreeRefusal.NOT_OWNER;
       }
       Map<String, String> next = new TreeMap<>(paths);

@@ -6,7 +6,6 @@ import static org.junit.Assert.assertEquals;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.junit.Test;
@@ -29,10 +28,9 @@ public class FolderChangeTest {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
     NOTES.forEach(metadata::addNote);
     return FolderChange.of(operation, Optional.ofNullable(folder), Optional.ofNullable(destination))
+        .map(metadata.local().notes()::in)
         .orElseThrow()
-        .stream()
-        .flatMap(path -> metadata.local().notes().in(path).keySet().stream())
-        .collect(Collectors.toSet());
+        .keySet();
   }
 
   /** Files are moved and deleted one by one, so "escaped" and "around" are in other folders. */
@@ -49,10 +47,10 @@ public class FolderChangeTest {
   }
 
   @Test
-  public void moveAlsoChangesNotesAtTheNewPath() {
-    assertEquals(Set.of("deep", "other"), touched("FOLDER_RENAME", "a/b", "other"));
-    assertEquals(Set.of("in", "deep", "trashed"), touched("MOVE_FOLDER_TO_TRASH", "a", null));
-    assertEquals(Set.of("in", "deep", "trashed"), touched("RESTORE_FOLDER", "~Trash/a", null));
+  public void moveChangesNoNotesAtTheNewPath() {
+    assertEquals(Set.of("deep"), touched("FOLDER_RENAME", "a/b", "other"));
+    assertEquals(Set.of("in", "deep"), touched("MOVE_FOLDER_TO_TRASH", "a", null));
+    assertEquals(Set.of("trashed"), touched("RESTORE_FOLDER", "~Trash/a", null));
   }
 
   @Test

@@ -419,6 +419,35 @@ public class TreeActionsTest {
   }
 
   @Test
+  public void notesOfOthersInTheTrashOrAtTheNewPathHinderNobody() throws IOException {
+    stored("1", "/~Trash/scratch/a");
+    stored("2", "/scratch/b");
+    stored("3", "/team/c");
+    metadata.setOwners("1", "ann");
+    metadata.setOwners("2", "bob");
+    metadata.setOwners("3", "ann");
+    when(member.actor(USER)).thenReturn(Optional.of(Set.of("bob")));
+    // A server of the previous release must get the same result from the log.
+    assertRefused("1 note in", () -> actions.moveFolder("/scratch", "/~Trash/scratch", USER));
+    metadata.apply(Commands.raise(Format.RECORDS, "test"));
+
+    actions.moveFolder("/scratch", "/~Trash/scratch", USER);
+    assertTree(Map.of("1", "/~Trash/scratch/a", "2", "/~Trash/scratch/b", "3", "/team/c"));
+    actions.moveFolder("/~Trash/scratch", "/scratch", USER);
+    actions.moveFolder("/scratch", "/~Trash/team", USER);
+    actions.restoreAll(USER);
+    assertTree(Map.of("1", "/~Trash/scratch/a", "2", "/team/b", "3", "/team/c"));
+
+    assertRefused("1 note in", () -> actions.removeFolder("/team", USER));
+    assertRefused("1 note in", () -> actions.removeFolder("/~Trash", USER));
+    stored("4", "/~Trash/scratch/d");
+    metadata.setOwners("4", "bob");
+    assertEquals(1, actions.removeFolder("/~Trash", USER).size());
+    assertTree(Map.of("1", "/~Trash/scratch/a", "2", "/team/b", "3", "/team/c"));
+    verify(member, never()).removed("1");
+  }
+
+  @Test
   public void aFolderIsNotMovedIfANoteWouldGetAPathThatIsTooLong() throws IOException {
     stored("1", "/a/short");
     stored("2", DEEP + "/deep");
