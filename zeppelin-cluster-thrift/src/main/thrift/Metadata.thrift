@@ -351,6 +351,12 @@ struct ProcessUsersEntry {
   3: required set<string> userNames
 }
 
+/** The users as whom the paragraphs of a note run. Key `paragraph-users/<noteId>`. Needs format 6. */
+struct ParagraphUsersEntry {
+  /** Sorted. */
+  1: required list<string> userNames
+}
+
 /** Exactly one field is set; the key's prefix says which. */
 union EntryValue {
   1: ServerEntry server,
@@ -376,6 +382,7 @@ union EntryValue {
   21: IdleNoticeEntry idleNotice,
   22: ProcessEndEntry processEnd,
   23: ProcessUsersEntry processUsers,
+  24: ParagraphUsersEntry paragraphUsers,
   30: ConfEntry conf
 }
 

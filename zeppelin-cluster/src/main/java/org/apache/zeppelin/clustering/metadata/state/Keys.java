@@ -29,6 +29,7 @@ public final class Keys {
   public static final String PATH_PREFIX = "path/";
   public static final String DRAFT_PREFIX = "draft/";
   public static final String FILE_PREFIX = "file/";
+  public static final String PARAGRAPH_USERS_PREFIX = "paragraph-users/";
   public static final String WARM_PREFIX = "warm/";
   public static final String WARM_UP_PREFIX = "warm-up/";
   public static final String WARM_OFFER_PREFIX = "warm-offer/";
@@ -71,6 +72,7 @@ public final class Keys {
           Map.entry(PATH_PREFIX, EntryValue._Fields.PATH),
           Map.entry(DRAFT_PREFIX, EntryValue._Fields.PATH),
           Map.entry(FILE_PREFIX, EntryValue._Fields.FILE),
+          Map.entry(PARAGRAPH_USERS_PREFIX, EntryValue._Fields.PARAGRAPH_USERS),
           Map.entry(WARM_PREFIX, EntryValue._Fields.WARM),
           Map.entry(WARM_UP_PREFIX, EntryValue._Fields.WARM_UP),
           Map.entry(WARM_OFFER_PREFIX, EntryValue._Fields.WARM_OFFER),
@@ -137,6 +139,10 @@ public final class Keys {
     return PATH_PREFIX + noteId;
   }
 
+  public static String paragraphUsers(String noteId) {
+    return PARAGRAPH_USERS_PREFIX + noteId;
+  }
+
   public static String draft(String noteId) {
     return DRAFT_PREFIX + noteId;
   }
@@ -147,7 +153,7 @@ public final class Keys {
 
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
-    if (LockRecords.TO_LOCK.translates(key)) {
+    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX)) {
       return Format.RECORDS;
     }
     if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {

@@ -219,6 +219,7 @@ final class TreeRules {
       batch.reportOwner(noteId);
       leaveFile(noteId, tree().path(noteId).orElseThrow());
       batch.delete(Keys.path(noteId));
+      batch.delete(Keys.paragraphUsers(noteId));
       batch.delete(Keys.draft(noteId));
       batch.delete(Keys.firing(noteId));
       if (!isShared()) {
