@@ -113,7 +113,7 @@ public final class Recovery {
   /**
    * Call this before Zeppelin resets the paragraphs of a note that is read for a recovery.
    *
-   * @return restores what the recovery needs
+   * @return restores what the recovery and {@link ParagraphUsers} need
    */
   public static Runnable remember(Note note) {
     List<Runnable> steps = new ArrayList<>();
@@ -122,9 +122,12 @@ public final class Recovery {
       String user = paragraph.getUser();
       if (paragraph.getStatus() == Job.Status.PENDING) {
         steps.add(() -> paragraph.setResult(new Waited(paragraph.getReturn())));
-      } else if (paragraph.getStatus() == Job.Status.RUNNING && user != null) {
+      }
+      if (paragraph.getStatus() == Job.Status.RUNNING && user != null) {
         // The user selects the process and the session.
         steps.add(() -> paragraph.setAuthenticationInfo(new AuthenticationInfo(user)));
+      } else if (user != null) {
+        steps.add(() -> paragraph.setAuthenticationInfo(new ParagraphUsers.Unchecked(user)));
       }
     }
     return () -> steps.forEach(Runnable::run);

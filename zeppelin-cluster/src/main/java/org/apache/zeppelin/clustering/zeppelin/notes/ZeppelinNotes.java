@@ -46,6 +46,7 @@ public final class ZeppelinNotes implements LocalNotes {
   private final Consumer<String> find;
   private final ThreadFlag kept;
   private final Recovery recovery;
+  private final ParagraphUsers users;
 
   /**
    * @param find adds a note to the list if another server has added it a moment ago
@@ -60,7 +61,8 @@ public final class ZeppelinNotes implements LocalNotes {
       TreeFollower tree,
       ZeppelinTree local,
       ThreadFlag kept,
-      Recovery recovery) {
+      Recovery recovery,
+      ParagraphUsers users) {
     this.notes = notes;
     this.storage = storage;
     this.find = find;
@@ -70,6 +72,11 @@ public final class ZeppelinNotes implements LocalNotes {
     this.local = local;
     this.kept = kept;
     this.recovery = recovery;
+    this.users = users;
+  }
+
+  public ParagraphUsers users() {
+    return users;
   }
 
   @Override
@@ -92,11 +99,16 @@ public final class ZeppelinNotes implements LocalNotes {
   public void reload(String noteId) throws IOException {
     forget(noteId);
     try {
-      kept.call(() -> zeppelin.withNote(notes, noteId, true, fresh -> null));
+      read(noteId);
     } catch (CorruptedNoteException e) {
       // A user who owns the note can still remove it.
       LOGGER.warn("Note is damaged and can only be removed note={}", noteId);
     }
+  }
+
+  private Note read(String noteId) throws IOException {
+    return kept.call(
+        () -> zeppelin.withNote(notes, noteId, true, fresh -> users.restore(noteId, fresh)));
   }
 
   @Override
@@ -114,13 +126,8 @@ public final class ZeppelinNotes implements LocalNotes {
   public boolean readUnowned(String noteId) {
     forget(noteId);
     try {
-      return kept.call(
-          () ->
-              zeppelin.withNote(
-                  notes,
-                  noteId,
-                  true,
-                  note -> !Recovery.isUnfinished(note) && !recovery.hasRun(note)));
+      Note note = read(noteId);
+      return !Recovery.isUnfinished(note) && !recovery.hasRun(note);
     } catch (IOException e) {
       LOGGER.debug("Note not read without a claim note={}", noteId, e);
       return false;

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ForwardingSet;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.user.AuthenticationInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each paragraph its last user again when a note gets a new owner. {@code z.run} and {@code
+ * z.runNote} run a paragraph as that user. Zeppelin stores the name, but resets it when it reads.
+ *
+ * <p>A file can name anybody. So a stored name counts only if an owner has also committed it to the
+ * metadata. Any thread may call.
+ */
+@TouchesZeppelin("keep the users of paragraphs when a note gets a new owner")
+public final class ParagraphUsers {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphUsers.class);
+
+  private final Metadata metadata;
+  private final Function<String, Set<String>> roles;
+
+  /**
+   * @param roles returns the current roles of a user, as a new set
+   */
+  public ParagraphUsers(Metadata metadata, Function<String, Set<String>> roles) {
+    this.metadata = metadata;
+    this.roles = roles;
+  }
+
+  /** The anonymous user of a paragraph that was just read, until its stored name is checked. */
+  static final class Unchecked extends AuthenticationInfo {
+    private final transient String stored;
+
+    Unchecked(String stored) {
+      super(AuthenticationInfo.ANONYMOUS.getUser(), new HashSet<String>(), "");
+      this.stored = stored;
+    }
+  }
+
+  /** Roles that are looked up at their first use, so that a slow realm delays no read of a note. */
+  private static final class LateRoles extends ForwardingSet<String> {
+    private final Supplier<Set<String>> found;
+
+    LateRoles(Supplier<Set<String>> lookup) {
+      this.found = Suppliers.memoize(lookup::get);
+    }
+
+    @Override
+    protected Set<String> delegate() {
+      return found.get();
+    }
+  }
+
+  /**
+   * Completes a note that was read with {@link Recovery#remember}, and returns it.
+   *
+   * @param noteId from the tree, because a file can contain the id of another note
+   */
+  Note restore(String noteId, Note note) {
+    Set<String> committed = committed(metadata.local(), noteId);
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      Paragraph paragraph = note.getParagraph(i);
+      AuthenticationInfo read = paragraph.getAuthenticationInfo();
+      if (read instanceof Unchecked) {
+        String name = ((Unchecked) read).stored;
+        paragraph.setAuthenticationInfo(
+            committed.contains(name)
+                ? new AuthenticationInfo(name, new LateRoles(() -> roles.apply(name)), "")
+                : AuthenticationInfo.ANONYMOUS);
+      }
+    }
+    return note;
+  }
+
+  /**
+   * Commits the new users of a note, if it has any. Call this before the note is written.
+   *
+   * @throws IOException if the note must not be written, with a message for the user
+   */
+  public void saveBegins(Note note) throws IOException {
+    try {
+      commit(note, true);
+    } catch (MetadataException e) {
+      throw new IOException("Note " + note.getPath() + " was not saved: " + e.getMessage(), e);
+    }
+  }
+
+  /** Deletes the users that the note no longer has. After a failure, the next save does that. */
+  public void written(Note note) {
+    try {
+      commit(note, false);
+    } catch (MetadataException e) {
+      LOGGER.info("Former users of note kept note={} reason={}", note.getId(), e.getMessage());
+    }
+  }
+
+  /** Without {@link Metadata#update}, because an attempt can also fail with its claim. */
+  private void commit(Note note, boolean keepsFormer) {
+    for (int attempt = 0; attempt < Metadata.UPDATE_ATTEMPTS; attempt++) {
+      List<Command> commands = change(metadata.local(), note, keepsFormer);
+      if (commands.isEmpty()) {
+        return;
+      }
+      Result result = Blocking.await(metadata.commit(commands));
+      if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
+        throw new MetadataException(result.getMessage());
+      }
+      Blocking.await(metadata.applied(result.getIndex()));
+    }
+    throw new MetadataException("other requests changed the note first. Try again");
+  }
+
+  /** Returns no commands if the entry is right, or if this server may not write it. */
+  private List<Command> change(MetadataView view, Note note, boolean keepsFormer) {
+    String noteId = note.getId();
+    Optional<Entry> claim =
+        view.get(Keys.note(noteId))
+            .filter(entry -> entry.getValue().getNote().getOwner().equals(metadata.serverId()));
+    if (view.format().number() < Format.RECORDS
+        || claim.isEmpty()
+        || note.isRemoved()
+        || view.notes().path(noteId).isEmpty()) {
+      return List.of();
+    }
+    Set<String> former = committed(view, noteId);
+    Set<String> users = users(note);
+    if (keepsFormer) {
+      users.addAll(former);
+    }
+    if (users.equals(former)) {
+      return List.of();
+    }
+    String key = Keys.paragraphUsers(noteId);
+    EntryValue value = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.copyOf(users)));
+    return List.of(
+        EntryCommands.requireVersion(Keys.note(noteId), claim.get().getVersion()),
+        users.isEmpty()
+            ? EntryCommands.remove(key, view.version(key))
+            : EntryCommands.set(key, view.version(key), value));
+  }
+
+  private static Set<String> committed(MetadataView view, String noteId) {
+    return view.read(
+            Keys.paragraphUsers(noteId),
+            entry -> Set.copyOf(entry.getValue().getParagraphUsers().getUserNames()))
+        .orElse(Set.of());
+  }
+
+  /** By index, because the type of Zeppelin's list differs between releases. */
+  private static Set<String> users(Note note) {
+    Set<String> users = new TreeSet<>();
+    try {
+      for (int i = 0; i < note.getParagraphCount(); i++) {
+        AuthenticationInfo user = note.getParagraph(i).getAuthenticationInfo();
+        if (user != null && !user.isAnonymous()) {
+          users.add(user.getUser());
+        }
+      }
+    } catch (IndexOutOfBoundsException e) {
+      // Another thread has removed a paragraph.
+      return users(note);
+    }
+    return users;
+  }
+}
