@@ -45,6 +45,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
+import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
@@ -189,7 +190,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             tree.follower(),
             tree.local(),
             gateways.kept,
-            recovery);
+            recovery,
+            new ParagraphUsers(services.metadata(), logins::roles));
     this.openNotes =
         new OpenNotes(
             services.metadata(),
