@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Two users share notes and the trash, while the notes change their owners. */
+public class LastUsersIT {
+
+  private static final int SERVERS = 3;
+
+  /** This server is neither drained nor killed. */
+  private static final int STAYS = 3;
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static RealCluster cluster;
+  private static RealCluster ann;
+  private static RealCluster bob;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    cluster = start(SERVERS, "--set", "zeppelin.cluster.note.idle.ms=2000");
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    ann.awaitOnline(SERVERS);
+  }
+
+  @AfterClass
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static RealCluster start(int servers, String... options) throws Exception {
+    Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
+    Logins.write(shiro);
+    List<String> all = new ArrayList<>(List.of(options));
+    all.addAll(List.of("--shiro", shiro.toString()));
+    return RealCluster.up(FOLDER.newFolder().toPath(), servers, all.toArray(new String[0]));
+  }
+
+  @Test
+  public void aCalledNoteRunsAsItsLastUsersAfterAReleaseADrainAndACrash() throws Exception {
+    List<String> expected;
+    try (RealCluster plain = start(1, "--plain")) {
+      RealCluster first = plain.asSoonAsPossible(1, "ann", "spring");
+      RealCluster second = plain.asSoonAsPossible(1, "bob", "autumn");
+      prepare(first, second, 1);
+      String child = first.note(1, "child");
+      fill(first, second, 1, child);
+      expected = call(first, 1, child);
+    }
+    assertEquals(List.of("ann FINISHED of-ann", "bob FINISHED of-bob"), expected);
+    prepare(ann, bob, SERVERS);
+
+    String released = ann.note(1, "released");
+    JsonElement before = fill(ann, bob, 1, released);
+    cluster.await("the release", () -> owner(released), String::isEmpty);
+    assertEquals(before, paragraphs(ann, STAYS, released));
+    assertEquals(expected, call(ann, STAYS, released));
+
+    for (int server = 1; server <= 2; server++) {
+      String former = cluster.id(server);
+      String child = ann.note(server, "child-" + server);
+      try (Browser page = Browser.connect(ann, server)) {
+        // An open note is not released.
+        page.open(child);
+        before = fill(ann, bob, server, child);
+        assertEquals(former, owner(child));
+        if (server == 1) {
+          ann.post(STAYS, "/cluster/servers/" + former + "/drain", Map.of("processes", "stay"));
+        } else {
+          cluster.script("kill", "2");
+        }
+        cluster.await("the end of the claim", () -> owner(child), now -> !now.equals(former));
+      }
+      ann.awaitReadiness(STAYS, 200, "");
+      assertEquals(before, paragraphs(ann, STAYS, child));
+      assertEquals(expected, call(ann, STAYS, child));
+    }
+  }
+
+  /** Gives both users a credential, and allows the interpreter only to their roles. */
+  private static void prepare(RealCluster first, RealCluster second, int servers) throws Exception {
+    first.put(1, "/credential", Map.of("entity", "db", "username", "of-ann", "password", "pw"));
+    second.put(1, "/credential", Map.of("entity", "db", "username", "of-bob", "password", "pw"));
+    first.changeOption(
+        servers,
+        "sample",
+        option -> {
+          option.addProperty("setPermission", true);
+          option.add("owners", new Gson().toJsonTree(List.of("admin", "guest")));
+        });
+    for (int server = 1; server <= servers; server++) {
+      int asked = server;
+      first.await(
+          "the changed setting",
+          () -> first.setting(asked, "sample").get("status").getAsString(),
+          "READY"::equals);
+    }
+  }
+
+  /** Lets each user run one paragraph, and returns the saved paragraphs. */
+  private static JsonElement fill(RealCluster first, RealCluster second, int server, String note)
+      throws Exception {
+    for (RealCluster user : List.of(first, second)) {
+      String paragraph = first.paragraph(server, note, "%sample credential ${entity=db}");
+      user.run(server, note, paragraph).success();
+      // A run can be answered before its result is saved. An edit cannot.
+      first.put(
+          server, "/notebook/" + note + "/paragraph/" + paragraph + "/config", Map.of("title", true));
+    }
+    return paragraphs(first, server, note);
+  }
+
+  /** Without the progress, which Zeppelin polls in the background. */
+  private static JsonElement paragraphs(RealCluster user, int server, String note)
+      throws IOException, InterruptedException {
+    JsonElement all = user.get(server, "/notebook/" + note).getAsJsonObject().get("paragraphs");
+    all.getAsJsonArray().forEach(each -> each.getAsJsonObject().remove("progress"));
+    return all;
+  }
+
+  /** Runs a note with {@code z.runNote}. Returns user, status and output of each paragraph. */
+  private static List<String> call(RealCluster user, int server, String note) throws Exception {
+    user.put(server, "/notebook/" + note + "/clear", null);
+    assertEquals(List.of(), results(user, server, note));
+    user.run(server, "%sample run " + note).success();
+    return user.await("the results", () -> results(user, server, note), all -> all.size() == 2);
+  }
+
+  private static List<String> results(RealCluster user, int server, String note)
+      throws IOException, InterruptedException {
+    List<String> results = new ArrayList<>();
+    for (JsonElement each : paragraphs(user, server, note).getAsJsonArray()) {
+      JsonObject paragraph = each.getAsJsonObject();
+      String status = paragraph.get("status").getAsString();
+      if (paragraph.has("results") && status.matches("FINISHED|ERROR")) {
+        StringBuilder line = new StringBuilder(paragraph.get("user").getAsString() + " " + status);
+        for (JsonElement part : ResultMessages.output(paragraph.getAsJsonObject("results"))) {
+          line.append(' ').append(part.getAsJsonObject().get("data").getAsString().trim());
+        }
+        results.add(line.toString().trim());
+      }
+    }
+    return results;
+  }
+
+  /** Empty if the note has no owner. */
+  private static String owner(String note) throws IOException, InterruptedException {
+    for (JsonElement open : ann.get(STAYS, "/cluster/notes").getAsJsonArray()) {
+      if (open.getAsJsonObject().get("id").getAsString().equals(note)) {
+        return open.getAsJsonObject().get("owner").getAsString();
+      }
+    }
+    return "";
+  }
+
+  @Test
+  public void eachUserTrashesRestoresAndEmptiesTheirOwnNotes() throws Exception {
+    String kept = "/~Trash/scratch/a";
+    change(ann, "MOVE_NOTE_TO_TRASH", ann.note(STAYS, "scratch/a"), kept);
+    bob.note(STAYS, "scratch/b");
+
+    change(bob, "MOVE_FOLDER_TO_TRASH", "scratch", kept, "/~Trash/scratch/b");
+    change(bob, "RESTORE_FOLDER", "~Trash/scratch", kept, "/scratch/b");
+    change(bob, "MOVE_FOLDER_TO_TRASH", "scratch", kept, "/~Trash/scratch/b");
+    change(bob, "EMPTY_TRASH", "", kept);
+  }
+
+  /** Sends an operation, and waits until the notes in folders "scratch" have these paths. */
+  private static void change(RealCluster user, String operation, String id, String... paths)
+      throws Exception {
+    try (Browser page = Browser.connect(user, STAYS)) {
+      JsonObject data = new JsonObject();
+      data.addProperty("id", id);
+      page.say(operation, data);
+      cluster.await(operation, LastUsersIT::scratchPaths, Set.of(paths)::equals);
+    }
+  }
+
+  private static Set<String> scratchPaths() throws IOException, InterruptedException {
+    Set<String> paths = new TreeSet<>();
+    for (JsonElement note : ann.get(STAYS, "/notebook").getAsJsonArray()) {
+      paths.add(note.getAsJsonObject().get("path").getAsString());
+    }
+    paths.removeIf(path -> !path.contains("/scratch"));
+    return paths;
+  }
+}
