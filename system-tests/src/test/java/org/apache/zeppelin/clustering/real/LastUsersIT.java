@@ -121,13 +121,25 @@ public class LastUsersIT {
   private static JsonElement fill(RealCluster first, RealCluster second, int server, String note)
       throws Exception {
     for (RealCluster user : List.of(first, second)) {
-      String paragraph = first.paragraph(server, note, "%sample credential ${entity=db}");
-      user.run(server, note, paragraph).success();
-      // A run can be answered before its result is saved. An edit cannot.
+      String paragraph = run(user, server, note, "%sample credential ${entity=db}");
+      // The answer to an edit follows a save of the whole note.
       first.put(
           server, "/notebook/" + note + "/paragraph/" + paragraph + "/config", Map.of("title", true));
     }
     return paragraphs(first, server, note);
+  }
+
+  /** Runs a new paragraph in a page, because REST calls have no roles in Zeppelin 0.10. */
+  private static String run(RealCluster user, int server, String note, String text)
+      throws Exception {
+    String paragraph = user.paragraph(server, note, text);
+    // Otherwise Zeppelin adds one during the run.
+    user.paragraph(server, note, "%sample ");
+    try (Browser page = Browser.open(user, server, note)) {
+      page.run(paragraph, text);
+      page.awaitStatus(paragraph, "FINISHED");
+    }
+    return paragraph;
   }
 
   /** Without the progress, which Zeppelin polls in the background. */
@@ -142,7 +154,7 @@ public class LastUsersIT {
   private static List<String> call(RealCluster user, int server, String note) throws Exception {
     user.put(server, "/notebook/" + note + "/clear", null);
     assertEquals(List.of(), results(user, server, note));
-    user.run(server, "%sample run " + note).success();
+    run(user, server, user.note(server, "caller-" + note), "%sample run " + note);
     return user.await("the results", () -> results(user, server, note), all -> all.size() == 2);
   }
 
