@@ -146,6 +146,13 @@ service ClusterManagerService {
       throws (1: StaleException stale, 2: RefusedException refused,
               3: UnavailableException unavailable),
 
+  /**
+   * True if this server has seen a change since the claim of a warm process that a run of this user
+   * in this note could miss in it. Needs format 6.
+   */
+  bool isOutdated(1: ProcessRef process, 2: string userName, 3: string noteId)
+      throws (1: UnavailableException unavailable),
+
   void runStarted(1: RunParam param)
       throws (1: StaleException stale, 2: UnavailableException unavailable),
 

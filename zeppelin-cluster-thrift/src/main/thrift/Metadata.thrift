@@ -357,6 +357,15 @@ struct ParagraphUsersEntry {
   1: required list<string> userNames
 }
 
+/**
+ * Where the processes of a user, of a note or of all users may have left files. Key `home/<scope>`.
+ * Needs format 6.
+ */
+struct HomeEntry {
+  /** Hosts of server ids, in the order of their first run. */
+  1: required list<string> machines
+}
+
 /** Exactly one field is set; the key's prefix says which. */
 union EntryValue {
   1: ServerEntry server,
@@ -383,6 +392,7 @@ union EntryValue {
   22: ProcessEndEntry processEnd,
   23: ProcessUsersEntry processUsers,
   24: ParagraphUsersEntry paragraphUsers,
+  25: HomeEntry home,
   30: ConfEntry conf
 }
 

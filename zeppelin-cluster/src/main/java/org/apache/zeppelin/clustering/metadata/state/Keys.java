@@ -30,6 +30,7 @@ public final class Keys {
   public static final String DRAFT_PREFIX = "draft/";
   public static final String FILE_PREFIX = "file/";
   public static final String PARAGRAPH_USERS_PREFIX = "paragraph-users/";
+  public static final String HOME_PREFIX = "home/";
   public static final String WARM_PREFIX = "warm/";
   public static final String WARM_UP_PREFIX = "warm-up/";
   public static final String WARM_OFFER_PREFIX = "warm-offer/";
@@ -73,6 +74,7 @@ public final class Keys {
           Map.entry(DRAFT_PREFIX, EntryValue._Fields.PATH),
           Map.entry(FILE_PREFIX, EntryValue._Fields.FILE),
           Map.entry(PARAGRAPH_USERS_PREFIX, EntryValue._Fields.PARAGRAPH_USERS),
+          Map.entry(HOME_PREFIX, EntryValue._Fields.HOME),
           Map.entry(WARM_PREFIX, EntryValue._Fields.WARM),
           Map.entry(WARM_UP_PREFIX, EntryValue._Fields.WARM_UP),
           Map.entry(WARM_OFFER_PREFIX, EntryValue._Fields.WARM_OFFER),
@@ -153,7 +155,7 @@ public final class Keys {
 
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
-    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX)) {
+    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX) || key.startsWith(HOME_PREFIX)) {
       return Format.RECORDS;
     }
     if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {
