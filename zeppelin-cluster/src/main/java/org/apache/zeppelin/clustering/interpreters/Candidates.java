@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementRequest;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.ClusterView;
@@ -25,8 +26,9 @@ final class Candidates {
   }
 
   PlacementRequest request(GroupRequest request) {
+    String scope = Homes.scopes(request).get(0);
     return new PlacementRequest(
-        request.settingName(), request.userName(), request.labels(), servers.id(), scope(request));
+        request.settingName(), request.userName(), request.labels(), servers.id(), scope);
   }
 
   /**
@@ -34,9 +36,12 @@ final class Candidates {
    * For an isolated run, it is the note without the start time, so that all runs find their files.
    */
   static String scope(GroupRequest request) {
-    String setting = request.settingId() + "-";
-    String group = request.interpreterGroupId();
-    String isolated = request.settingName() + "-isolated-";
+    return scope(request.interpreterGroupId(), request.settingId(), request.settingName());
+  }
+
+  static String scope(String group, String settingId, String settingName) {
+    String setting = settingId + "-";
+    String isolated = settingName + "-isolated-";
     int endOfNote = group.indexOf('-', isolated.length());
     if (group.startsWith(isolated) && endOfNote >= 0) {
       return group.substring(isolated.length(), endOfNote);
@@ -59,9 +64,10 @@ final class Candidates {
             now.metadata()
                 .get(ProcessCommands.key(group))
                 .ifPresent(entry -> moved.put(entry.getValue().getProcess(), machine)));
+    List<String> homes = Homes.preferred(now.metadata(), request);
     return now.servers().stream()
         .filter(server -> !tried.contains(server.id()))
-        .map(server -> candidate(server, now.metadata(), request, moved))
+        .map(server -> candidate(server, now.metadata(), request, moved, homes))
         .collect(Collectors.toList());
   }
 
@@ -70,7 +76,11 @@ final class Candidates {
   }
 
   private static Candidate candidate(
-      ServerView server, MetadataView now, GroupRequest request, Map<ProcessEntry, String> moved) {
+      ServerView server,
+      MetadataView now,
+      GroupRequest request,
+      Map<ProcessEntry, String> moved,
+      List<String> homes) {
     String user = request.userName();
     int all = now.processes(server.id());
     int ofUser = now.processes(server.id(), user);
@@ -88,11 +98,13 @@ final class Candidates {
         WarmUps.occupies(now, server.host())
             ? Math.min(load.getCpuUsed(), load.getCpuCapacity() / 2)
             : load.getCpuUsed();
+    int home = homes.indexOf(Membership.host(server.id()));
     return new Candidate(
         server,
         new Load(load.getCpuCapacity(), cpu, load.getMemoryCapacity(), load.getMemoryUsed()),
         all,
         ofUser,
-        notReady(load, request.settingId()));
+        notReady(load, request.settingId()),
+        home < 0 ? homes.size() : home);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,8 @@ public final class GroupRequest {
   private final Map<String, String> properties;
   private final Set<String> labels;
   private final long settingVersion;
+  private final Map<String, String> neighbours;
+  private final String runner;
 
   /**
    * Creates a request without a setting version. The server that requests the start has checked the
@@ -54,21 +57,47 @@ public final class GroupRequest {
     this.properties = Map.copyOf(properties);
     this.labels = Set.copyOf(labels);
     this.settingVersion = settingVersion;
+    this.neighbours = Map.of();
+    this.runner = userName;
+  }
+
+  private GroupRequest(
+      GroupRequest other, Map<String, String> properties, Map<String, String> neighbours, String runner) {
+    this.interpreterGroupId = other.interpreterGroupId;
+    this.settingId = other.settingId;
+    this.settingName = other.settingName;
+    this.userName = other.userName;
+    this.noteId = other.noteId;
+    this.properties = Map.copyOf(properties);
+    this.labels = other.labels;
+    this.settingVersion = other.settingVersion;
+    this.neighbours = ImmutableSortedMap.copyOf(neighbours);
+    this.runner = runner;
+  }
+
+  /** Returns a copy with these {@linkplain Homes neighbours}. */
+  public GroupRequest beside(Map<String, String> groups) {
+    return new GroupRequest(this, properties, groups, runner);
+  }
+
+  /** Returns a copy for a run of this user. In a shared session, {@link #userName} can differ. */
+  public GroupRequest runBy(String user) {
+    return new GroupRequest(this, properties, neighbours, user);
+  }
+
+  String runner() {
+    return runner;
+  }
+
+  Map<String, String> neighbours() {
+    return neighbours;
   }
 
   /** Returns a copy with the changed properties. */
   GroupRequest with(PropertyDiff diff) {
     Map<String, String> changed = new HashMap<>(properties);
     PropertyDiffs.apply(diff, changed);
-    return new GroupRequest(
-        interpreterGroupId,
-        settingId,
-        settingName,
-        userName,
-        noteId,
-        changed,
-        labels,
-        settingVersion);
+    return new GroupRequest(this, changed, neighbours, runner);
   }
 
   public String interpreterGroupId() {

@@ -57,6 +57,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final LossDiagnosis losses;
   private final ProcessUse use;
   private final RunRegistry runs;
+  private final Surroundings surroundings;
   private final ProcessControl control;
   private final EventRelay events;
   private final InterpreterRpc rpc;
@@ -135,6 +136,8 @@ public final class InterpreterCluster implements AutoCloseable {
         new ProcessUse(
             metadata, servers, peers, supervisor, terminations, finder, settings, nanoTicker);
     this.runs = new RunRegistry(metadata, id, peers, supervisor, use, recent, callMillis);
+    this.surroundings =
+        new Surroundings(metadata, peers, runs.warm(), local::hasOldLibraries, executor);
     servers.details().add(details -> supervisor.addTo(details, recent));
     this.control =
         new ProcessControl(metadata, servers, peers, conf, use, supervisor, runs, settings, local);
@@ -157,7 +160,7 @@ public final class InterpreterCluster implements AutoCloseable {
     EventInbox inbox = new EventInbox(events, REMEMBERED_EVENT_SENDERS);
     this.rpc =
         new InterpreterRpc(
-            metadata, id, launcher, supervisor, use, control, runs, inbox, local.groups());
+            metadata, id, launcher, supervisor, use, control, runs, inbox, local.groups(), surroundings);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses);
   }
@@ -241,6 +244,16 @@ public final class InterpreterCluster implements AutoCloseable {
     return runs.warm();
   }
 
+  /** The runs after which warm processes are too old. */
+  public Surroundings surroundings() {
+    return surroundings;
+  }
+
+  /** The machines on which paragraphs may have left files. */
+  public Homes homes() {
+    return new Homes(metadata);
+  }
+
   /** The warm-ups on all machines. */
   public WarmUps warmUps() {
     return new WarmUps(metadata, servers);
@@ -292,7 +305,8 @@ public final class InterpreterCluster implements AutoCloseable {
       if (process.epoch() < request.settingVersion()) {
         warm().endIfUnused(process.ref(), "its setting was changed");
       }
-      if (warm().use(process.ref(), request.userName(), request.noteId(), first)) {
+      if (!surroundings.rejects(process.ref(), request)
+          && warm().use(process.ref(), request.userName(), request.noteId(), first)) {
         warmUps().await(process.interpreterGroupId(), cancelled);
         if (warm().isUsable(process.ref())) {
           return process;

@@ -37,6 +37,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   private final RunRegistry runs;
   private final EventInbox inbox;
   private final LocalGroups groups;
+  private final Surroundings surroundings;
 
   InterpreterRpc(
       Metadata metadata,
@@ -47,7 +48,8 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       ProcessControl control,
       RunRegistry runs,
       EventInbox inbox,
-      LocalGroups groups) {
+      LocalGroups groups,
+      Surroundings surroundings) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.launcher = launcher;
@@ -57,6 +59,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     this.runs = runs;
     this.inbox = inbox;
     this.groups = groups;
+    this.surroundings = surroundings;
   }
 
   @Override
@@ -172,6 +175,11 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     }
     groups.stopping(group, process.getEpoch());
     groups.awaitCancellations(group);
+  }
+
+  @Override
+  public boolean isOutdated(ProcessRef process, String userName, String noteId) {
+    return surroundings.isOutdatedHere(process, userName, noteId);
   }
 
   @Override

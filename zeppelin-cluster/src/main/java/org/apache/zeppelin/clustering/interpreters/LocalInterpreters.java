@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
 /** Starts and stops interpreter processes through this server's Zeppelin. Thread-safe. */
 public interface LocalInterpreters {
@@ -66,4 +67,9 @@ public interface LocalInterpreters {
    * @throws IOException with the reason when the process may still run
    */
   void retire(ProcessEntry process) throws IOException;
+
+  /** True if this server has started the process, and a local dependency has changed since. */
+  default boolean hasOldLibraries(ProcessRef process) {
+    return false;
+  }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -125,6 +126,37 @@ public class WarmProcessesTest extends ProcessServers {
       cluster(0).use().stop(GROUP);
       ended();
     }
+  }
+
+  @Test
+  public void aSetupOnAnyServerOutdatesAProcessOnlyForItsUserAndItsNote() throws Exception {
+    TestNodes.await(
+        "the format", () -> nodes.get(2).metadata.local().format().number() >= Format.RECORDS);
+    assertFalse(servesBobAfter("bob", "other", "wget x"));
+    assertFalse(servesBobAfter("cat", "of bob", "wget x"));
+    assertFalse(servesBobAfter("cat", "other", "pip install --user x"));
+    // The runs above are older than this process.
+    assertTrue(servesBobAfter("cat", "other", "wget x"));
+  }
+
+  private boolean servesBobAfter(String user, String noteId, String code) throws Exception {
+    RunningProcess process = warm();
+    cluster(0).surroundings().mayChange(user, noteId, code);
+    GroupRequest bob =
+        new GroupRequest(GROUP, "sample", "sample", "dan", "of bob", Map.of(), Set.of()).runBy("bob");
+    long epoch = findToUse(bob, new ArrayList<>()).epoch();
+    cluster(2).surroundings().mayChange("bob", "of bob", "kinit");
+    assertEquals("a used process stays", epoch, findToUse(bob, new ArrayList<>()).epoch());
+    cluster(2).use().stop(GROUP);
+    ended();
+    return epoch == process.epoch();
+  }
+
+  @Test
+  public void aProcessEndsAtOnceAfterASetupOfTheUserForWhomItWasWarmed() throws Exception {
+    warm();
+    cluster(2).surroundings().mayChange("user", "other", "wget x");
+    ended();
   }
 
   @Test

@@ -15,14 +15,17 @@ public final class Candidate {
   private final int processes;
   private final int userProcesses;
   private final String notReady;
+  private final int distance;
 
   /**
    * @param load counts instead of the load that the server has reported
    * @param processes processes that the server has on its machine or was asked to start
    * @param userProcesses those that belong to the requesting user
+   * @param distance see {@link #distance()}
    */
   public Candidate(
-      ServerView server, Load load, int processes, int userProcesses, String notReady) {
+      ServerView server, Load load, int processes, int userProcesses, String notReady, int distance) {
+    this.distance = distance;
     this.server = server;
     this.load = load;
     this.processes = processes;
@@ -103,6 +106,11 @@ public final class Candidate {
   /** Why the server cannot run the interpreter now, such as a download; empty if it can. */
   public String notReady() {
     return notReady;
+  }
+
+  /** Lowest for the machine that most probably has the files of the process. */
+  public int distance() {
+    return distance;
   }
 
   public Set<String> labels() {

@@ -47,6 +47,7 @@ public final class Policies {
         TOGETHER,
         request ->
             Comparator.<Candidate, Boolean>comparing(server -> !hasRoom.test(server))
+                .thenComparingInt(server -> hasRoom.test(server) ? server.distance() : 0)
                 .thenComparingDouble(
                     server ->
                         hasRoom.test(server)

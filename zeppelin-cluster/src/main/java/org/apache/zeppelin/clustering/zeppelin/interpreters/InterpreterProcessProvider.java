@@ -26,6 +26,8 @@ import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
@@ -46,6 +48,13 @@ public final class InterpreterProcessProvider {
   private final LiveOutput output;
   private final ProcessLinks links;
   private final SilentProcesses silence;
+  private final Neighbours neighbours;
+
+  /** Finds the groups that the paragraphs of a note use, with the names of their settings. */
+  @FunctionalInterface
+  public interface Neighbours {
+    Map<String, String> of(Note note, String user, ManagedInterpreterGroup group);
+  }
 
   public InterpreterProcessProvider(
       InterpreterCluster cluster,
@@ -55,7 +64,8 @@ public final class InterpreterProcessProvider {
       AngularVariables variables,
       LiveOutput output,
       ProcessLinks links,
-      SilentProcesses silence) {
+      SilentProcesses silence,
+      Neighbours neighbours) {
     this.cluster = cluster;
     this.groups = groups;
     this.inPlace = inPlace;
@@ -64,6 +74,7 @@ public final class InterpreterProcessProvider {
     this.output = output;
     this.links = links;
     this.silence = silence;
+    this.neighbours = neighbours;
   }
 
   /**
@@ -165,15 +176,23 @@ public final class InterpreterProcessProvider {
   private GroupRequest request(
       ManagedInterpreterGroup group, String userName, Properties properties) throws IOException {
     InterpreterSetting setting = group.getInterpreterSetting();
+    String user = userName == null ? "" : userName;
+    String runner =
+        Optional.ofNullable(paragraph.running())
+            .map(Paragraph::getAuthenticationInfo)
+            .map(AuthenticationInfo::getUser)
+            .orElse(user);
     return new GroupRequest(
         group.getId(),
         setting.getId(),
         setting.getName(),
-        userName == null ? "" : userName,
+        user,
         paragraph.noteId(),
         strings(properties),
         labels(properties),
-        groups.settingVersion(group));
+        groups.settingVersion(group))
+        .runBy(runner)
+        .beside(paragraph.note().map(note -> neighbours.of(note, runner, group)).orElse(Map.of()));
   }
 
   static Set<String> labels(Properties properties) {

@@ -4,13 +4,16 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
@@ -21,6 +24,8 @@ import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -48,6 +53,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final SettingVersions versions;
   private final Launches launches;
   private final ProcessLinks links;
+  private final LocalLibraries libraries = new LocalLibraries();
 
   /**
    * @param serverId this server's id, which is put in the environment of each launched process
@@ -81,6 +87,13 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     Set<Long> older = ProcessIdentity.all(group.getId(), eventPort);
     InterpreterSetting setting = group.getInterpreterSetting();
     SettingReadiness.require(setting);
+    libraries.renew(
+        new ProcessRef(group.getId(), epoch),
+        setting.getDependencies().stream()
+            .map(dependency -> Objects.toString(dependency.getGroupArtifactVersion(), ""))
+            .collect(Collectors.toList()),
+        Path.of(
+            setting.getConf().getAbsoluteDir(ConfVars.ZEPPELIN_DEP_LOCALREPO), setting.getId()));
     Map<String, String> ofSetting = InterpreterProcessProvider.strings(setting.getJavaProperties());
     Properties properties = new Properties();
     properties.putAll(request.properties());
@@ -216,6 +229,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   @Override
   public boolean upToDate(GroupRequest request, long epoch) throws IOException {
     return request.settingVersion() == versions.of(request.settingId(), epoch);
+  }
+
+  @Override
+  public boolean hasOldLibraries(ProcessRef process) {
+    return libraries.haveChanged(process);
   }
 
   @Override

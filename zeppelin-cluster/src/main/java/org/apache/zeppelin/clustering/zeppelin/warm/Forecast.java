@@ -24,6 +24,7 @@ import org.apache.zeppelin.interpreter.InterpreterInfo;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.ParagraphTextParser;
@@ -37,6 +38,10 @@ public final class Forecast {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Forecast.class);
   private static final String CONF = "conf";
+
+  /** Interpreter groups that only display text, or send it to a service. */
+  private static final Set<String> WITHOUT_FILES =
+      Set.of("angular", "bigquery", "cassandra", "elasticsearch", "influxdb", "jdbc", "livy", "md", "neo4j", "sparql");
 
   private final InterpreterSettingManager settings;
   private final ZeppelinConfiguration configuration;
@@ -64,6 +69,8 @@ public final class Forecast {
     /** Of a scheduled run, which has processes of its own; otherwise empty. */
     final String startTime;
 
+    final Map<String, String> neighbours;
+
     /**
      * @param noteId empty for any note
      */
@@ -73,6 +80,17 @@ public final class Forecast {
         AuthenticationInfo user,
         String noteId,
         String startTime) {
+      this(settingId, classes, user, noteId, startTime, Map.of());
+    }
+
+    Use(
+        String settingId,
+        List<String> classes,
+        AuthenticationInfo user,
+        String noteId,
+        String startTime,
+        Map<String, String> neighbours) {
+      this.neighbours = neighbours;
       this.settingId = settingId;
       this.classes = List.copyOf(classes);
       this.user = user;
@@ -86,6 +104,16 @@ public final class Forecast {
    * settings that a {@code %conf} paragraph changes.
    */
   Map<String, List<String>> named(Note note) {
+    Set<String> configured = new HashSet<>();
+    Map<String, List<String>> named = named(note, configured);
+    named.keySet().removeAll(configured);
+    return named;
+  }
+
+  /**
+   * @param configured receives the ids of the settings that a {@code %conf} paragraph changes
+   */
+  private Map<String, List<String>> named(Note note, Set<String> configured) {
     // Not Note.getDefaultInterpreterGroup, which changes the note.
     String group = note.getExecutionContext().getDefaultInterpreterGroup();
     InterpreterSetting usual =
@@ -95,7 +123,6 @@ public final class Forecast {
                     ZeppelinConfiguration.ConfVars.ZEPPELIN_INTERPRETER_GROUP_DEFAULT)
                 : group);
     Map<String, List<String>> named = new LinkedHashMap<>();
-    Set<String> configured = new HashSet<>();
     for (String name : names(note)) {
       String[] parts = name.split("\\.", 2);
       boolean ofUsual = name.isEmpty() || name.equals(CONF) || classOf(usual, name).isPresent();
@@ -108,8 +135,40 @@ public final class Forecast {
         classOf(setting, part).ifPresent(classes::add);
       }
     }
-    named.keySet().removeAll(configured);
     return named;
+  }
+
+  /** False if the paragraphs of the setting neither read nor change the files of their machine. */
+  static boolean usesFiles(InterpreterSetting setting) {
+    return !WITHOUT_FILES.contains(setting.getGroup());
+  }
+
+  /** The groups with which a paragraph in this group may share files, and their settings' names. */
+  public Map<String, String> neighbours(Note note, String user, ManagedInterpreterGroup group) {
+    String isolated = group.getInterpreterSetting().getName() + "-isolated-" + note.getId() + "-";
+    String id = group.getId();
+    try {
+      Map<String, String> groups =
+          groups(note, user, id.startsWith(isolated) ? id.substring(isolated.length()) : "");
+      // Not for a client session, or an interpreter without files.
+      return groups.containsKey(id) ? groups : Map.of();
+    } catch (RuntimeException e) {
+      // A paragraph that is removed meanwhile must not fail the run of another one.
+      LOGGER.info("Interpreters of a note not read note={}: {}", note.getId(), e.toString());
+      return Map.of();
+    }
+  }
+
+  /** See {@link #neighbours}. */
+  Map<String, String> groups(Note note, String user, String startTime) {
+    Map<String, String> groups = new LinkedHashMap<>();
+    for (String id : named(note, new HashSet<>()).keySet()) {
+      InterpreterSetting setting = settings.get(id);
+      if (setting != null && usesFiles(setting)) {
+        groups.put(groupId(setting, user, note.getId(), startTime), setting.getName());
+      }
+    }
+    return groups;
   }
 
   /** The text after the percent sign of each paragraph that can run; empty for the default. */
@@ -159,7 +218,8 @@ public final class Forecast {
       return Optional.empty();
     }
     GroupRequest request =
-        next.request(setting, groupId(setting, user, use.noteId, use.startTime), user, use.noteId);
+        next.request(setting, groupId(setting, user, use.noteId, use.startTime), user, use.noteId)
+            .beside(use.neighbours);
     WarmRules rules = new WarmRules(setting.getGroup(), request.properties());
     boolean ownSession = ownProcess || option.perUserScoped() || configuration.isAnonymousAllowed();
     if (!rules.allows(launcher(setting), System.getenv(), ownSession)) {

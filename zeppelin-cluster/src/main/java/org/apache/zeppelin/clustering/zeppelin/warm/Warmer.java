@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
+import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -58,6 +59,9 @@ final class Warmer {
   private final ToLongFunction<String> expectedBytes;
   private final long loadWindowMillis;
 
+  /** 1 if a warm process must start where a run would start it, because its files are there. */
+  private final long choices;
+
   /**
    * @param expectedBytes returns the memory of a process of the setting with that id
    */
@@ -76,6 +80,7 @@ final class Warmer {
     this.admission =
         new Admission(settings.warm().memoryFraction(), settings.placement().cpuThreshold());
     this.expectedBytes = expectedBytes;
+    this.choices = settings.placement().policy().equals(Policies.TOGETHER) ? 1 : Long.MAX_VALUE;
     this.loadWindowMillis = settings.serverSettings().loadWindowMillis();
   }
 
@@ -113,6 +118,7 @@ final class Warmer {
       if (!admitted.isEmpty() && placements++ < PLACEMENTS_PER_ROUND) {
         Optional<String> server =
             cluster.serversWithRoom(wish.request()).stream()
+                .limit(choices)
                 .filter(id -> admitted.contains(hosts.get(id)))
                 .findFirst();
         if (server.isPresent()) {

@@ -155,11 +155,12 @@ public final class Warming implements MetadataListener, AutoCloseable {
   private void viewed(Note note, String name) {
     AuthenticationInfo user = user(name);
     if (!name.isEmpty() && !note.isTrash() && mayRun(user, note.getId())) {
+      Map<String, String> groups = forecast.groups(note, name, "");
       forecast
           .named(note)
           .forEach(
               (setting, classes) ->
-                  wish(new Forecast.Use(setting, classes, user, note.getId(), ""), WISH_MILLIS, 0));
+                  wish(new Forecast.Use(setting, classes, user, note.getId(), "", groups), WISH_MILLIS, 0));
     }
   }
 

@@ -171,6 +171,16 @@ public class PlacementTest {
   }
 
   @Test
+  public void togetherFollowsTheFilesWhileTheirMachineHasRoom() {
+    List<Candidate> servers =
+        List.of(
+            new TestServer("a:1").distance(2).weight(1_000).build(),
+            new TestServer("b:1").distance(1).build(),
+            new TestServer("c:1").distance(0).cpu(1000, 750).build());
+    assertEquals(List.of("b:1", "a:1", "c:1"), together("ann", servers));
+  }
+
+  @Test
   public void togetherDistributesScopesByWeight() {
     List<Candidate> servers =
         List.of(

@@ -18,6 +18,7 @@ final class TestServer {
   private final ServerLoad heard = new ServerLoad().setLoad(load);
   private int processes;
   private int ofUser;
+  private int distance;
   private String notReady = "";
 
   TestServer(String id) {
@@ -68,6 +69,11 @@ final class TestServer {
 
   Candidate build() {
     ServerView view = ServerView.present(entry, Optional.of(heard), false);
-    return new Candidate(view, load, processes, ofUser, notReady);
+    return new Candidate(view, load, processes, ofUser, notReady, distance);
+  }
+
+  TestServer distance(int value) {
+    distance = value;
+    return this;
   }
 }
