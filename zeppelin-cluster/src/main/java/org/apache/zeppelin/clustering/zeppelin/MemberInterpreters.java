@@ -49,6 +49,8 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
+import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
+import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
 import org.apache.zeppelin.clustering.zeppelin.warm.Replacement;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -76,6 +78,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final UnsentRuns unsent;
   private final ConfParagraphs conf;
   private final Replacement replacement;
+  private final LocalEffects effects;
   private final InterpreterCloser closer;
   private final NextProcess next;
   private final ProcessLogs logs;
@@ -172,9 +175,12 @@ final class MemberInterpreters implements AutoCloseable {
             configured.interpreters().graceMillis(),
             System::nanoTime);
     cluster.use().waitWith(silence);
+    this.next = new NextProcess(cluster, services.metadata(), manager, versions);
+    Forecast forecast = new Forecast(manager, configured.zeppelin(), next, versions);
+    this.effects = new LocalEffects(cluster, forecast);
     this.provider =
         new InterpreterProcessProvider(
-            cluster, groups, inPlace, gateways.paragraph, variables, live, links, silence);
+            cluster, groups, inPlace, gateways.paragraph, variables, live, links, silence, forecast::neighbours);
     this.unsent =
         new UnsentRuns(
             cluster,
@@ -186,7 +192,6 @@ final class MemberInterpreters implements AutoCloseable {
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
-    this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     this.ends = new ProcessEnds(services.metadata());
     this.logs = new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()));
     Peers peers = new Peers(services.metadata(), services.clients());
@@ -290,6 +295,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   Replacement replacement() {
     return replacement;
+  }
+
+  LocalEffects effects() {
+    return effects;
   }
 
   InterpreterCloser closer() {

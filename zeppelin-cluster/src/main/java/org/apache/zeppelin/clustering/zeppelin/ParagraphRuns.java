@@ -169,6 +169,7 @@ final class ParagraphRuns implements ClusterRuns {
     member.get().warming().runs(paragraph.running(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
+      member.get().interpreters().effects().record(paragraph.running(), interpreter);
       member
           .get()
           .noteRuns()
@@ -338,7 +339,11 @@ final class ParagraphRuns implements ClusterRuns {
       member.get().interpreters().provider().ran();
     }
     try {
+      if (reached) {
+        member.get().interpreters().effects().record(paragraph.running(), interpreter);
+      }
       if (reached && result != null) {
+        member.get().interpreters().effects().explain(paragraph.running(), interpreter, result);
         addReasonOfNewProcess(result);
       }
       return member.get().recovery().answered(interpreter, result, failure);
