@@ -10,6 +10,8 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -101,5 +103,31 @@ public class DependencyIT {
     RealCluster.Outcome waited = cluster.run(1, "%sample pid");
     assertEquals(waited.toString(), "ERROR", waited.code);
     assertTrue(waited.text, waited.text.contains("could not download the dependencies of interp"));
+  }
+
+  @Test
+  public void aRestartFromANoteRenewsALocalLibraryWhereTheProcessStarts() throws Exception {
+    Path source = Files.writeString(FOLDER.newFile(LIBRARY).toPath(), "old");
+    JsonObject library = new JsonObject();
+    library.addProperty("groupArtifactVersion", source.toString());
+    library.add("exclusions", new JsonArray());
+    cluster.sampleSetting("renewed", Map.of("zeppelin.cluster.placement.labels", "without"));
+    cluster.changeSetting(1, "renewed", body -> body.getAsJsonArray("dependencies").add(library));
+    Path copy = folder.resolve("n" + WITHOUT).resolve("dep-repo/renewed").resolve(LIBRARY);
+    cluster.await("the copy", () -> Files.readString(copy), "old"::equals);
+    for (int server : List.of(1, WITHOUT)) {
+      cluster.await(
+          "status READY",
+          () -> cluster.setting(server, "renewed").get("status").getAsString(),
+          "READY"::equals);
+    }
+    String note = cluster.note(1, "renewed");
+    String paragraph = cluster.paragraph(1, note, "%renewed pid");
+    String pid = cluster.run(1, note, paragraph).success();
+
+    Files.writeString(source, "new");
+    cluster.put(1, "/interpreter/setting/restart/renewed", Map.of("noteId", note));
+    assertNotEquals(pid, cluster.run(1, note, paragraph).success());
+    assertEquals("new", Files.readString(copy));
   }
 }

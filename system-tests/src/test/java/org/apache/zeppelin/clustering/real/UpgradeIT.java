@@ -137,8 +137,9 @@ public class UpgradeIT {
       String pid = ann.run(1, "%used set x 42\npid").success();
       ann.run(1, "%idle pid").success();
       ann.await("the idle stop", () -> ann.statusOfProcess("idle"), p -> p.size() == 0);
-      String warmNote = ann.note(1, "warm", "%warm pid");
-      Browser browser = Browser.open(ann, 1, warmNote);
+      // The runs of ann would end a process that was warmed for her.
+      String warmNote = bob.note(1, "warm", "%warm pid");
+      Browser browser = Browser.open(bob, 1, warmNote);
       try (browser) {
         ann.await(
             "a warm process",
@@ -166,7 +167,7 @@ public class UpgradeIT {
           () -> Files.readString(dir().resolve("n1/raft/member")),
           member -> member.contains("format=" + Format.UNDERSTOOD));
       assertProcessesKept(pid);
-      assertEquals(warmPid, ann.run(1, "%warm pid").success());
+      assertEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
       String reason = ann.run(2, "%idle pid").afresh;
       assertTrue(reason, reason.contains("without use"));

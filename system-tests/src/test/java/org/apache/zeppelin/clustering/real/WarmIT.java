@@ -169,6 +169,32 @@ public class WarmIT {
   }
 
   @Test
+  public void aProcessIsYoungerThanTheSetupOfItsUserButOutlivesOtherRuns() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    String precode = "append " + ran + " opened";
+    setting("shell", "shared", "shared", "zeppelin.cluster.warm", "false");
+    setting("late", "shared", "isolated", "zeppelin.SampleInterpreter.precode", precode);
+    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
+    String kept = ann.note(1, "kept", "%late echo a");
+    String prepared = ann.note(1, "prepared", "%late echo a");
+    try (Browser browser = Browser.open(ann, 1, kept)) {
+      awaitLogged(WARM + "late-" + kept, 1);
+      String warm = pid("late");
+      bob.run(2, "%shell echo unrelated").success();
+      assertEquals(warm, run(ann, kept, "%late pid").success());
+
+      browser.open(prepared);
+      awaitLogged(WARM + "late-" + prepared, 1);
+      ann.run(2, "%shell append " + ran + " setup").success();
+      run(ann, prepared, "%late echo a").success();
+      assertEquals(List.of("opened", "opened", "setup", "opened"), Files.readAllLines(ran));
+    } finally {
+      ann.delete(1, "/interpreter/setting/late");
+      ann.delete(1, "/interpreter/setting/shell");
+    }
+  }
+
+  @Test
   public void aParagraphStopsTheWarmUpAndGetsItsProcess() throws Exception {
     Path ran = FILES.newFile().toPath();
     String endless = "append " + ran + " begun\nsleep 600000";

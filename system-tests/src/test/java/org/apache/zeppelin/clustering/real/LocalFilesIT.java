@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import java.util.Map;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Processes follow the files of their note to machine 1, although machine 2 has more weight. */
+public class LocalFilesIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final String LABELS = "zeppelin.cluster.placement.labels";
+  private static final String HINT = "This paragraph ran on machine ";
+
+  private static RealCluster cluster;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    cluster =
+        RealCluster.onMachines(
+            FOLDER.newFolder().toPath(),
+            2,
+            "--set",
+            "1:zeppelin.cluster.labels=one",
+            "--set",
+            "2:zeppelin.cluster.labels=two",
+            "--set",
+            "2:zeppelin.cluster.weight=1000",
+            "--set",
+            "zeppelin.cluster.placement.threshold.together=1");
+    cluster.awaitOnline(2);
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  public void aUsersProcessJoinsTheSharedOneOrItsErrorNamesBothMachines() throws Exception {
+    cluster.sampleSetting("common", Map.of(LABELS, "one"));
+    cluster.sampleSetting("own", Map.of());
+    cluster.changeOption(2, "own", option -> option.addProperty("perUser", "isolated"));
+    String note = cluster.note(1, "together");
+    cluster.run(1, note, cluster.paragraph(1, note, "%common append /tmp/both a")).success();
+    String failing = cluster.paragraph(1, note, "%own append /tmp/both b\nthrow missing");
+    assertFalse(cluster.run(1, note, failing).text.contains(HINT));
+    assertEquals("a\nb", cluster.script("run", "1", "cat /tmp/both").trim());
+
+    require("own", "two");
+    String text = cluster.run(1, note, failing).text;
+    assertTrue(
+        text, text.contains(HINT + machine(2) + ", but interpreter common runs on " + machine(1)));
+    assertEquals("a", cluster.run(1, note, cluster.paragraph(1, note, "%own echo a")).success());
+  }
+
+  /** A scheduled run has the same kind of processes. */
+  @Test
+  public void isolatedRunsStayWithTheirFilesOrTheirErrorNamesTheMove() throws Exception {
+    cluster.sampleSetting("nightly", Map.of(LABELS, "one"));
+    String note = cluster.note(1, "nightly", "%nightly append /tmp/state x\nthrow missing");
+    assertFalse(runIsolated(note).contains(HINT));
+
+    require("nightly", "two");
+    String text = runIsolated(note);
+    assertTrue(text, text.contains("but earlier runs of this note used " + machine(1)));
+
+    require("nightly", "");
+    runIsolated(note);
+    assertEquals("x\nx", cluster.script("run", "1", "cat /tmp/state").trim());
+  }
+
+  private static String runIsolated(String note) throws Exception {
+    cluster.post(1, "/notebook/job/" + note + "?blocking=true&isolated=true", null);
+    return cluster.get(1, "/notebook/" + note).toString();
+  }
+
+  private static void require(String setting, String label) throws Exception {
+    cluster.changeSetting(1, setting, body -> RealCluster.setProperty(body, LABELS, label));
+  }
+
+  private static String machine(int server) throws Exception {
+    return cluster.id(server).replaceFirst(":[0-9]+$", "");
+  }
+}
