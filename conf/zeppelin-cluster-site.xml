@@ -261,6 +261,7 @@
     <value>together</value>
     <description>together: the isolated processes of a user or a note start on the same server, also
       after a restart, while that server has free capacity; so do all shared processes.
+      A process joins those of the other interpreters in its note.
       least-loaded: the server with the lowest load. spread: the server with the fewest processes.
       pack: the server with the highest load that is below its limits. local-first: the server that
       needs the process, then the one with the lowest load.</description>
