@@ -3,12 +3,15 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.notebook.Note;
 import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
 
 /**
- * Advice for {@code QuartzSchedulerService}, {@code CronJob} and the listener that can veto a job.
+ * Advice for {@code QuartzSchedulerService}, {@code CronJob}, the listener that can veto a job, and
+ * the configuration of a {@code Note}.
  */
 final class CronHooks {
 
@@ -52,6 +55,23 @@ final class CronHooks {
       } else if (cluster != null) {
         try {
           cluster.scheduleRefreshed(noteId);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+  }
+
+  static final class Configured {
+    private Configured() {}
+
+    /** A firing must not see the user that a request has named before it is checked. */
+    @Advice.OnMethodEnter
+    static void enter(@Advice.This Note note, @Advice.Argument(0) Map<String, Object> config) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && config != null) {
+        try {
+          cluster.notes().configures(note, config);
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }

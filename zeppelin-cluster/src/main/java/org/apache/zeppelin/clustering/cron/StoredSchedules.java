@@ -105,13 +105,18 @@ public final class StoredSchedules {
     missed.set(true);
   }
 
+  /** Sets the stored schedule of a note. After a failure, {@link #run} tries again. */
+  public synchronized void readAgain(String noteId) {
+    schedule(noteId);
+  }
+
   /** Call this several times a second, while this server has a session and a scheduler. */
   public synchronized void run() {
     MetadataView view = metadata.local();
     if (missed.getAndSet(false)) {
       catchUp(view);
     } else if (own && view.index() - complete(view) > MAX_LAG && metadata.status().leading()) {
-      // Sets no schedule: as in Zeppelin, a copy of a scheduled note does not run before a restart.
+      // Sets no schedule: the owners of the notes have published them.
       updateList(view, this::hasSchedule);
     }
     if (++runs % RUNS_UNTIL_RETRY == 0) {

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
+import java.text.ParseException;
+import java.time.Instant;
+import java.util.Date;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.scheduler.CronJob;
+import org.quartz.CronExpression;
 import org.quartz.CronScheduleBuilder;
 import org.quartz.CronTrigger;
 import org.quartz.JobBuilder;
-import org.quartz.JobDataMap;
 import org.quartz.JobDetail;
 import org.quartz.JobKey;
 import org.quartz.JobListener;
@@ -56,9 +59,8 @@ public final class QuartzJobs {
    * Sets the schedule of a note on this server.
    *
    * @param cron null to remove the schedule
-   * @param data needed by Zeppelin's job
    */
-  void schedule(String noteId, String cron, Map<String, Object> data) {
+  void schedule(String noteId, String cron) {
     Scheduler present = scheduler;
     if (present == null) {
       return;
@@ -70,10 +72,12 @@ public final class QuartzJobs {
     try {
       Trigger trigger =
           TriggerBuilder.newTrigger()
-              .withIdentity("trigger_" + noteId, GROUP)
+              .withIdentity(trigger(noteId))
               .withSchedule(CronScheduleBuilder.cronSchedule(cron))
               .build();
-      present.scheduleJob(job(noteId, data), Set.of(trigger), true);
+      // The job needs no data, because hooks replace all code that reads them.
+      JobDetail job = JobBuilder.newJob(CronJob.class).withIdentity(noteId, GROUP).build();
+      present.scheduleJob(job, Set.of(trigger), true);
       LOGGER.info("Note scheduled note={} cron=\"{}\"", noteId, cron);
     } catch (SchedulerException | RuntimeException e) {
       LOGGER.warn("Note not scheduled note={} cron=\"{}\"", noteId, cron, e);
@@ -96,11 +100,34 @@ public final class QuartzJobs {
     }
   }
 
-  private static JobDetail job(String noteId, Map<String, Object> data) {
-    return JobBuilder.newJob(CronJob.class)
-        .withIdentity(noteId, GROUP)
-        .setJobData(new JobDataMap(data))
-        .build();
+  /** True if {@link #schedule} would change when the note fires. */
+  boolean differs(String noteId, String cron) {
+    Scheduler present = scheduler;
+    if (present == null) {
+      return false;
+    }
+    try {
+      Trigger trigger = present.getTrigger(trigger(noteId));
+      return trigger instanceof CronTrigger
+          ? !((CronTrigger) trigger).getCronExpression().equalsIgnoreCase(cron)
+          : cron != null && willFire(cron);
+    } catch (SchedulerException e) {
+      LOGGER.debug("Schedule not compared note={}", noteId, e);
+      return false;
+    }
+  }
+
+  /** Quartz keeps no trigger for an expression that is invalid or has no further time. */
+  private static boolean willFire(String cron) {
+    try {
+      return new CronExpression(cron).getNextValidTimeAfter(Date.from(Instant.now())) != null;
+    } catch (ParseException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  private static TriggerKey trigger(String noteId) {
+    return new TriggerKey("trigger_" + noteId, GROUP);
   }
 
   /** The cron expression of each scheduled note. */

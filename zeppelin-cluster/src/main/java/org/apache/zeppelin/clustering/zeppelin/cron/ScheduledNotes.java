@@ -4,12 +4,20 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.Requester;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -23,8 +31,8 @@ import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.quartz.JobExecutionContext;
 import org.slf4j.Logger;
@@ -40,6 +48,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledNotes.class);
 
   private static final long STORED_MILLIS = 250;
+  private static final long PERMISSIONS_MILLIS = 2_000;
 
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-cron-stored");
   private final Servers servers;
@@ -50,6 +59,16 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private final ZeppelinCron local;
   private final CronCoordinator firings;
   private final ScheduleZone zone;
+  private final String adminRole;
+
+  /** Keeps the publications in the order of the changes. */
+  private final Object publishing = new Object();
+
+  /** Notes whose next save publishes the schedule in any case, with a token for the last change. */
+  private final Map<String, Object> unpublished = new ConcurrentHashMap<>();
+
+  /** Notes whose schedule is read when they move. */
+  private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
   /** Omitted firings are recorded up to this time. Only the timer uses it. */
   private Instant checked = Instant.now();
@@ -57,7 +76,6 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   public ScheduledNotes(
       ClusterServices services,
       ZeppelinRelease zeppelin,
-      Notebook notebook,
       NoteManager notes,
       NotebookRepo storage,
       OpenNotes open,
@@ -68,8 +86,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.notes = notes;
     this.owners = open.owners();
     this.jobs = jobs;
+    this.adminRole = services.settings().adminRole();
     this.zone = services.servers().scheduleZone();
-    this.local = new ZeppelinCron(zeppelin, services, notebook, notes, storage, open, jobs, runs);
+    this.local = new ZeppelinCron(zeppelin, services, notes, storage, open, jobs, runs);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -84,6 +103,18 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Starts to follow the log. Call before this server's session is opened. */
   public void start() {
     firings.start();
+    ignored.addAll(local.ignoredAtStart());
+    DaemonThreads.repeat(
+        timer,
+        () -> {
+          local.hidePrivateNames();
+          if (servers.session().isPresent()) {
+            local.listExposed();
+          }
+        },
+        PERMISSIONS_MILLIS,
+        PERMISSIONS_MILLIS,
+        TimeUnit.MILLISECONDS);
     DaemonThreads.repeat(
         timer,
         () -> {
@@ -158,34 +189,105 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   }
 
   /**
-   * Called when Zeppelin has set the schedule of a note. Only the note's owner saves and publishes
-   * the schedule, also if its lease has to be renewed first. On other servers, Zeppelin has just
-   * read it from the storage.
+   * Called when Zeppelin or an import has set the schedule of a note. Only the note's owner saves
+   * and publishes the schedule, also if its lease has to be renewed first. On other servers,
+   * Zeppelin has just read it from the storage.
    */
   public void refreshed(String noteId) throws IOException {
     if (!owners.owned().contains(noteId)) {
       return;
     }
-    String cron =
-        zeppelin.withNote(
-            notes,
-            noteId,
-            false,
-            note -> {
-              notes.saveNote(note);
-              return ZeppelinCron.cron(note);
-            });
-    firings.scheduleChanged(noteId, cron);
+    // Zeppelin has changed this server's scheduler, so the save would find no difference.
+    unpublished.put(noteId, new Object());
+    zeppelin.withNote(
+        notes,
+        noteId,
+        false,
+        note -> {
+          notes.saveNote(note);
+          return null;
+        });
   }
 
-  /** Gives all servers the schedule of a note that its owner has read from a file. */
-  public void imported(String noteId) throws IOException {
-    local.schedule(noteId, zeppelin.withNote(notes, noteId, false, ZeppelinCron::cron));
-    refreshed(noteId);
+  /**
+   * Call this before each save of a note.
+   *
+   * @return must be run when the note is written; gives all servers its schedule if it has changed
+   */
+  public OwnerAction saveBegins(Note note) {
+    String noteId = note.getId();
+    Object change = unpublished.get(noteId);
+    String cron = ZeppelinCron.cron(note);
+    return () -> {
+      if (change == null && !jobs.differs(noteId, cron)) {
+        return;
+      }
+      synchronized (publishing) {
+        // A newer schedule has its own save.
+        if (Objects.equals(cron, ZeppelinCron.cron(note))) {
+          Object token = change == null ? new Object() : change;
+          unpublished.putIfAbsent(noteId, token);
+          local.schedule(noteId, cron);
+          firings.scheduleChanged(noteId, cron);
+          unpublished.remove(noteId, token);
+        }
+      }
+    };
+  }
+
+  /**
+   * True if this server owns the note, and must save it to publish its schedule. The file may have
+   * changed from outside, or the former owner was lost between a save and its publication.
+   */
+  public boolean needsSave(String noteId) {
+    try {
+      return jobs.isStarted()
+          && owners.owns(noteId)
+          && jobs.differs(noteId, zeppelin.withNote(notes, noteId, false, ZeppelinCron::cron));
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Schedule not compared note={}", noteId, e);
+      return false;
+    }
+  }
+
+  /**
+   * Sets the user of the schedule in a configuration, before a request gives it to a note.
+   *
+   * @param config is changed
+   * @param present the note that the request names, as it is in memory; empty if it is damaged
+   */
+  @SuppressWarnings("ReferenceEquality") // Revisions and personalised copies equal their note.
+  public void configures(
+      Note note, Map<String, Object> config, Optional<Note> present, Requester login) {
+    if (!local.hasLogins()) {
+      return;
+    }
+    if (!login.noteId().equals(note.getId())) {
+      if (login.change() == Change.NEW_NOTE) {
+        ScheduleUser.assign(config, login);
+      }
+      return;
+    }
+    Map<String, Object> before = present.map(Note::getConfig).orElse(Map.of());
+    // The REST calls for schedules change the note's own map. A personalised copy only shares it.
+    boolean sets =
+        config == before ? note == present.orElse(null) : !ScheduleUser.same(before, config);
+    if (sets) {
+      ScheduleUser.assignUnlessNamed(config, login, adminRole);
+      unpublished.put(note.getId(), new Object());
+    }
+  }
+
+  /** Called on each server when a note has a new path. Does not block. */
+  public void moved(String noteId) {
+    if (jobs.isStarted() && ignored.remove(noteId)) {
+      DaemonThreads.offer(timer, () -> local.stored().readAgain(noteId));
+    }
   }
 
   /** Called on each server when a note has left its list. */
   public void unschedule(String noteId) {
+    unpublished.remove(noteId);
     jobs.unschedule(noteId);
   }
 

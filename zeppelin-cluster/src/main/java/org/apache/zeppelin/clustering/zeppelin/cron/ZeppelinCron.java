@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,8 @@ import java.time.LocalTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +21,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.cron.ExposedSchedules;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -32,7 +37,6 @@ import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.quartz.CronExpression;
@@ -51,7 +55,6 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   private final ZeppelinRelease zeppelin;
   private final ZeppelinConfiguration configuration;
-  private final Notebook notebook;
   private final NoteManager notes;
   private final NotebookRepo storage;
   private final OpenNotes open;
@@ -60,11 +63,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   private final ZeppelinRuns runs;
   private final ClusterServices services;
   private final StoredSchedules stored;
+  private final ExposedSchedules exposed;
 
   ZeppelinCron(
       ZeppelinRelease zeppelin,
       ClusterServices services,
-      Notebook notebook,
       NoteManager notes,
       NotebookRepo storage,
       OpenNotes open,
@@ -73,7 +76,6 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     this.zeppelin = zeppelin;
     this.services = services;
     this.configuration = services.settings().zeppelin();
-    this.notebook = notebook;
     this.notes = notes;
     this.storage = storage;
     this.open = open;
@@ -81,6 +83,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     this.zone = services.servers().scheduleZone();
     this.runs = runs;
     this.stored = new StoredSchedules(services.metadata(), services.storage().isPresent(), this);
+    this.exposed =
+        new ExposedSchedules(
+            (noteId, path) ->
+                ScheduleUser.of(
+                    storage.get(noteId, path, AuthenticationInfo.ANONYMOUS).getConfig()));
   }
 
   @Override
@@ -205,18 +212,71 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
    * name of a private note, because metrics need no login.
    */
   private void measure(String noteId, String result, long nanos) {
-    boolean isPublic =
-        services
-            .metadata()
-            .local()
-            .read(
-                Keys.permission(noteId),
-                entry -> entry.getValue().getPermission().getReaders().isEmpty())
-            .orElse(false);
     String path = notes.getNotesInfo().getOrDefault(noteId, "unknown");
-    String name = isPublic ? path.substring(path.lastIndexOf('/') + 1) : noteId;
+    String name = isPublic(noteId) ? path.substring(path.lastIndexOf('/') + 1) : noteId;
     Metrics.timer("cronjob", "nodeid", noteId, "name", name, "result", result)
         .record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private boolean isPublic(String noteId) {
+    return services
+        .metadata()
+        .local()
+        .read(
+            Keys.permission(noteId),
+            entry -> entry.getValue().getPermission().getReaders().isEmpty())
+        .orElse(false);
+  }
+
+  /** Removes the series that have the name of a note that is not public any more. */
+  void hidePrivateNames() {
+    // Each registry has its own copy of a series, possibly with further tags.
+    List<MeterRegistry> registries = new ArrayList<>(Metrics.globalRegistry.getRegistries());
+    registries.add(0, Metrics.globalRegistry);
+    for (MeterRegistry registry : registries) {
+      for (Meter meter : registry.find("cronjob").meters()) {
+        String noteId = meter.getId().getTag("nodeid");
+        if (noteId != null && !noteId.equals(meter.getId().getTag("name")) && !isPublic(noteId)) {
+          registry.remove(meter);
+        }
+      }
+    }
+  }
+
+  boolean hasLogins() {
+    return !configuration.getShiroPath().isBlank();
+  }
+
+  /** Updates the list for the command {@code doctor}. */
+  void listExposed() {
+    Map<String, String> paths = new HashMap<>();
+    if (hasLogins()) {
+      for (String noteId : scheduled()) {
+        String path = notes.getNotesInfo().get(noteId);
+        if (path != null && present(noteId)) {
+          paths.put(noteId, path);
+        }
+      }
+    }
+    try {
+      exposed.update(
+          services.settings().metadata().storageDir(), paths, services.metadata().local());
+    } catch (IOException e) {
+      LOGGER.warn("List of schedules for doctor not written reason={}", e.toString());
+    }
+  }
+
+  /** The notes of a shared storage whose schedules Zeppelin may ignore because of their paths. */
+  Set<String> ignoredAtStart() {
+    if (services.storage().isPresent()) {
+      return Set.of();
+    }
+    Set<String> noteIds = new HashSet<>(notes.getNotesInfo().keySet());
+    String folders = configuration.getZeppelinNotebookCronFolders();
+    if (folders == null || folders.isBlank()) {
+      noteIds.removeIf(this::present);
+    }
+    return noteIds;
   }
 
   @Override
@@ -290,11 +350,10 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public void schedule(String noteId, String cron) {
-    try {
-      jobs.schedule(noteId, cron, cron == null ? Map.of() : zeppelin.cronData(notebook, noteId));
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Note not scheduled note={} cron=\"{}\"", noteId, cron, e);
+    if (jobs.differs(noteId, cron)) {
+      jobs.schedule(noteId, cron);
     }
+    exposed.changed(noteId);
   }
 
   @Override

@@ -11,7 +11,6 @@ import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -37,7 +36,7 @@ public class QuartzJobsTest {
     DirectSchedulerFactory.getInstance().createVolatileScheduler(1);
     scheduler = spy(DirectSchedulerFactory.getInstance().getScheduler());
     jobs.started(scheduler);
-    jobs.schedule(NOTE, "0 0 5 * * ?", Map.of());
+    jobs.schedule(NOTE, "0 0 5 * * ?");
   }
 
   @After
@@ -53,14 +52,14 @@ public class QuartzJobsTest {
   /** The log would name a removed schedule, and a firing could be lost in between. */
   @Test
   public void aChangedScheduleReplacesTheFormerOneWithoutRemovingIt() throws SchedulerException {
-    jobs.schedule(NOTE, "0 0 6 * * ?", Map.of());
+    jobs.schedule(NOTE, "0 0 6 * * ?");
     assertEquals("0 0 6 * * ?", schedule());
     verify(scheduler, never()).deleteJob(any());
   }
 
   @Test
   public void anInvalidScheduleEndsTheFormerOne() throws SchedulerException {
-    jobs.schedule(NOTE, "every night", Map.of());
+    jobs.schedule(NOTE, "every night");
     assertNull(schedule());
   }
 

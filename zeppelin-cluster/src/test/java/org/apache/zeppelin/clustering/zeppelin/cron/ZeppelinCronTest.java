@@ -12,6 +12,7 @@ import static org.mockito.Mockito.when;
 
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,30 @@ public class ZeppelinCronTest {
     assertEquals("N", nameInMetric(Optional.empty()));
   }
 
-  private static String nameInMetric(Optional<List<String>> readers) {
+  @Test
+  public void theMetricLosesTheNameWhenTheNoteBecomesPrivate() {
+    SimpleMeterRegistry exported = new SimpleMeterRegistry();
+    Metrics.addRegistry(exported);
+    try {
+      ZeppelinCron open = withReaders(Optional.of(List.of()));
+      open.skipped("N", 0);
+      open.hidePrivateNames();
+      assertEquals(1, exported.find("cronjob").tag("name", "Layoffs").meters().size());
+
+      ZeppelinCron closed = withReaders(Optional.of(List.of("ann")));
+      closed.skipped("N", 0);
+      closed.hidePrivateNames();
+      assertEquals(0, exported.find("cronjob").tag("name", "Layoffs").meters().size());
+      assertEquals(1, exported.find("cronjob").tag("name", "N").meters().size());
+    } finally {
+      Metrics.removeRegistry(exported);
+      for (Timer timer : Metrics.globalRegistry.find("cronjob").timers()) {
+        Metrics.globalRegistry.remove(timer);
+      }
+    }
+  }
+
+  private static ZeppelinCron withReaders(Optional<List<String>> readers) {
     Optional<Entry> entry =
         readers.map(
             names ->
@@ -57,8 +81,11 @@ public class ZeppelinCronTest {
         .read(eq(Keys.permission("N")), any());
     NoteManager notes = mock(NoteManager.class);
     when(notes.getNotesInfo()).thenReturn(Map.of("N", "/Staff/Layoffs"));
-    new ZeppelinCron(null, services, null, notes, null, null, null, mock(ZeppelinRuns.class))
-        .skipped("N", 0);
+    return new ZeppelinCron(null, services, notes, null, null, null, mock(ZeppelinRuns.class));
+  }
+
+  private static String nameInMetric(Optional<List<String>> readers) {
+    withReaders(readers).skipped("N", 0);
     Timer timer = Metrics.globalRegistry.get("cronjob").tag("nodeid", "N").timer();
     Metrics.globalRegistry.remove(timer);
     return timer.getId().getTag("name");

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cron;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists the scheduled notes that run as one user, although other users can change their text. The
+ * list is a file, because the command {@code doctor} has no login and needs no running server.
+ */
+public final class ExposedSchedules {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ExposedSchedules.class);
+  private static final String FILE = "exposed-schedules.txt";
+
+  private final Users stored;
+  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+
+  /** The user of each schedule, by note id. */
+  private final Map<String, String> users = new HashMap<>();
+
+  /** Null before the first update. */
+  private List<String> written;
+
+  /** Reads the user of a schedule from the storage. */
+  @FunctionalInterface
+  public interface Users {
+    String read(String noteId, String path) throws IOException;
+  }
+
+  public ExposedSchedules(Users stored) {
+    this.stored = stored;
+  }
+
+  /**
+   * Returns one sentence for each note, without its period.
+   *
+   * @param directory the value of zeppelin.cluster.dir
+   */
+  public static List<String> read(Path directory) throws IOException {
+    try {
+      return Files.readAllLines(directory.resolve(FILE));
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  /** Lets the next update read the user of the schedule again. Any thread may call. */
+  public void changed(String noteId) {
+    changed.add(noteId);
+  }
+
+  /**
+   * Writes the list if it has changed. Only one thread may call.
+   *
+   * @param paths of the scheduled notes, by id
+   */
+  public void update(Path directory, Map<String, String> paths, MetadataView view)
+      throws IOException {
+    users.keySet().retainAll(paths.keySet());
+    for (String noteId : List.copyOf(changed)) {
+      changed.remove(noteId);
+      users.remove(noteId);
+    }
+    List<String> lines = new ArrayList<>();
+    for (String noteId : new TreeSet<>(paths.keySet())) {
+      String path = paths.get(noteId);
+      String user = users.computeIfAbsent(noteId, id -> user(id, path));
+      if (user != null) {
+        String start = "The scheduled note " + path + " (" + noteId + ") runs as " + user;
+        view.read(Keys.permission(noteId), entry -> others(entry.getValue().getPermission(), user))
+            .filter(others -> !others.isEmpty())
+            .map(others -> Words.printable(start + ", but " + others + " can change its text"))
+            .ifPresent(lines::add);
+      }
+    }
+    if (lines.equals(written)) {
+      return;
+    }
+    if (lines.isEmpty()) {
+      Files.deleteIfExists(directory.resolve(FILE));
+    } else {
+      byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+      new DurableFiles().replace(directory.resolve(FILE), text);
+    }
+    written = lines;
+  }
+
+  /** Returns null if the note cannot be read. The next update tries again. */
+  private String user(String noteId, String path) {
+    try {
+      return stored.read(noteId, path);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("User of a schedule not read note={}", noteId, e);
+      return null;
+    }
+  }
+
+  private static String others(PermissionEntry permission, String user) {
+    if (permission.getOwners().isEmpty() || permission.getWriters().isEmpty()) {
+      return "all of its readers";
+    }
+    Set<String> names = new TreeSet<>(permission.getOwners());
+    names.addAll(permission.getWriters());
+    names.remove(user);
+    return String.join(", ", names);
+  }
+}
