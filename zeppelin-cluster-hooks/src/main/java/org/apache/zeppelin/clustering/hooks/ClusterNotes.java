@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
@@ -31,6 +32,9 @@ public interface ClusterNotes {
   void addNote(Note note, AuthenticationInfo subject) throws IOException;
 
   void saveNote(Note note, AuthenticationInfo subject) throws IOException;
+
+  /** Called before a note gets this configuration. Can change the user of its schedule. */
+  void configures(Note note, Map<String, Object> config) throws IOException;
 
   /** Called before Zeppelin changes the name of a note in memory. */
   void rename(Note note, String name) throws IOException;

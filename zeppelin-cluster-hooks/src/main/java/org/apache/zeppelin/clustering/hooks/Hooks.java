@@ -258,6 +258,11 @@ public final class Hooks {
             .method("refreshCron", STRING)
             .advice("CronHooks$Refreshed"));
     hooks.add(
+        Hook.forPurpose("run a schedule as the user who has set it")
+            .in("notebook.Note")
+            .method("setConfig", "java.util.Map")
+            .advice("CronHooks$Configured"));
+    hooks.add(
         Hook.forPurpose("run a scheduled note once in the cluster")
             .in("notebook.scheduler.CronJob")
             .method("execute", context)

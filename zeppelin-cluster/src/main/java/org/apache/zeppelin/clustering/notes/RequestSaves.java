@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ public final class RequestSaves {
   private final LocalNotes notes;
   private final DelayedSaves delayed;
   private final States states;
+  private final Consumer<String> onRead;
   private final ThreadLocal<Request> requests = new ThreadLocal<>();
 
   /** Describes the notes in memory. */
@@ -44,13 +46,25 @@ public final class RequestSaves {
 
     /** Notes whose last save has not succeeded. */
     private final Set<String> failed = new HashSet<>();
+
+    /** Null if the request names no note. */
+    private Requester requester;
   }
 
-  public RequestSaves(NoteOwners owners, LocalNotes notes, DelayedSaves delayed, States states) {
+  /**
+   * @param onRead gets the id of a note at the end of a request that has read or reloaded it
+   */
+  public RequestSaves(
+      NoteOwners owners,
+      LocalNotes notes,
+      DelayedSaves delayed,
+      States states,
+      Consumer<String> onRead) {
     this.owners = owners;
     this.notes = notes;
     this.delayed = delayed;
     this.states = states;
+    this.onRead = onRead;
   }
 
   /** Begins a request that names no note, but may add one. */
@@ -63,13 +77,20 @@ public final class RequestSaves {
    *
    * @throws IOException if the request must not be handled, with a message for the user
    */
-  public void begin(String noteId, Change change) throws IOException {
+  public void begin(String noteId, Change change, String user, Supplier<Set<String>> roles)
+      throws IOException {
     // A reader must see nothing that a crash can still lose.
     if (change == Change.REVISION || (change == Change.NOTHING && delayed.hasPostponed(noteId))) {
       delayed.flush(noteId);
     }
     begin();
     requests.get().changes.put(noteId, change);
+    requests.get().requester = new Requester(noteId, change, user, roles);
+  }
+
+  /** Empty unless the calling thread handles a request about a note. */
+  public Optional<Requester> requester() {
+    return Optional.ofNullable(requests.get()).map(request -> request.requester);
   }
 
   /** Call this before each save of a note. */
@@ -123,6 +144,9 @@ public final class RequestSaves {
     for (Map.Entry<String, Change> entry : request.changes.entrySet()) {
       String noteId = entry.getKey();
       Change change = entry.getValue();
+      if (change == Change.NOTHING) {
+        onRead.accept(noteId);
+      }
       try {
         if (!isUnsaved(request, noteId, change)) {
           continue;

@@ -178,7 +178,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             logins::roles,
             noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
             this::notebookServer,
-            noteId -> search().claimed(noteId),
+            noteId -> {
+              followSchedule(noteId);
+              return search().claimed(noteId);
+            },
             noteRuns.coordinator());
     this.localNotes =
         new ZeppelinNotes(
@@ -225,7 +228,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             openNotes.owners(),
             localNotes,
             delayedSaves,
-            noteId -> zeppelin.withNote(known, noteId, false, NoteState::of));
+            noteId -> zeppelin.withNote(known, noteId, false, NoteState::of),
+            this::followSchedule);
     this.backupSaves =
         new BackupSaves(
             services.metadata(), peers, delayedSaves, settings.notes(), services.release());
@@ -283,7 +287,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             () -> showNotes(gateways.access.permissions().service()));
     this.cron =
         new ScheduledNotes(
-            services, zeppelin, notebook, known, storage, openNotes, gateways.jobs, noteRuns);
+            services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
 
     this.jobs =
         new JobPages(
@@ -357,6 +361,12 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     services.openSession();
   }
 
+  private void followSchedule(String noteId) {
+    if (cron.needsSave(noteId)) {
+      delayedSaves.changed(noteId);
+    }
+  }
+
   private PageLinks.State stateForPages() {
     if (services.servers().session().isEmpty()) {
       return PageLinks.State.CUT;
@@ -390,7 +400,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
       notebookServer().ifPresent(server -> server.broadcastNote(note));
     }
     search.imported(noteId);
-    cron.imported(noteId);
+    cron.refreshed(noteId);
   }
 
   /**

@@ -226,6 +226,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void listChanged(List<String> moved, List<String> removed) {
     member.openNotes().moved(moved);
+    moved.forEach(member.cron()::moved);
     member.openNotes().listChanged();
     // A listing can miss a note that an earlier release is moving.
     if (hasTree()) {

@@ -3,10 +3,16 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
+import org.apache.zeppelin.clustering.notes.Requester;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
@@ -18,6 +24,9 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 /** Handles the calls of the hooks on notes and the tree of notes. */
 @TouchesZeppelin("pass on what woven code asks")
 final class NoteGateway implements ClusterNotes {
+
+  private static final Set<Change> CONFIGURING =
+      Set.of(Change.NOTE, Change.NEW_NOTE, Change.REVISION);
 
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag reading;
@@ -67,9 +76,15 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // A restored revision is another object.
   public void saveNote(Note note, AuthenticationInfo subject) throws IOException {
     ClusterMember member = joined.await();
     String noteId = note.getId();
+    if (member.saves().requester().filter(login -> login.change() == Change.REVISION).isPresent()
+        && member.localNotes().inMemory(noteId).orElse(null) != note) {
+      configures(note, note.getConfig());
+    }
+    OwnerAction publish = member.cron().saveBegins(note);
     PostponedSaves postponed = member.postponedSaves();
     Runnable settle = member.delayedSaves().saveBegins(noteId);
     Runnable recorded = member.pageTurns().saveBegins(note);
@@ -83,6 +98,17 @@ final class NoteGateway implements ClusterNotes {
       recorded.run();
       settle.run();
       member.localNotes().users().written(note);
+      publish.run();
+    }
+  }
+
+  @Override
+  public void configures(Note note, Map<String, Object> config) throws IOException {
+    Optional<Requester> login = joined.present().flatMap(each -> each.saves().requester());
+    if (login.isPresent() && CONFIGURING.contains(login.get().change())) {
+      ClusterMember member = joined.await();
+      Optional<Note> present = member.localNotes().inMemory(login.get().noteId());
+      member.cron().configures(note, config, present, login.get());
     }
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Set;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -31,7 +32,9 @@ public class RequestSavesTest {
   private final List<String> stored = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private String text = "";
-  private final RequestSaves saves = new RequestSaves(owners, notes, delayed, noteId -> text);
+  private final List<String> readNotes = new ArrayList<>();
+  private final RequestSaves saves =
+      new RequestSaves(owners, notes, delayed, noteId -> text, readNotes::add);
   private OwnerAction duringSave = () -> {};
   private int attempts;
 
@@ -58,7 +61,7 @@ public class RequestSavesTest {
   }
 
   private void request(Change change, OwnerAction zeppelin) throws IOException {
-    saves.begin(NOTE, change);
+    saves.begin(NOTE, change, "ann", Set::of);
     zeppelin.run();
     saves.complete(errors::add);
   }
@@ -226,5 +229,12 @@ public class RequestSavesTest {
     ticks(1);
     assertEquals(List.of(), stored);
     assertFalse(delayed.has(NOTE));
+  }
+
+  @Test
+  public void aReadIsReportedAndItsLoginEndsWithTheRequest() throws IOException {
+    request(Change.NOTHING, () -> assertEquals("ann", saves.requester().orElseThrow().user()));
+    assertEquals(List.of(NOTE), readNotes);
+    assertFalse(saves.requester().isPresent());
   }
 }

@@ -208,7 +208,8 @@ public final class MessageRouter {
       if (!hasTurn(message, routing, noteId)) {
         return Optional.empty();
       }
-      saves.begin(noteId, operation.change());
+      saves.begin(
+          noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles);
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }

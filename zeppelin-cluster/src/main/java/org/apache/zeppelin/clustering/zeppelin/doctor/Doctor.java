@@ -92,6 +92,7 @@ public final class Doctor {
         settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
         directories(settings, compared);
         installation(settings);
+        ScheduleCheck.check(settings.metadata().storageDir(), findings);
       }
       Facts facts =
           new FactReader(settings, compared, tls)

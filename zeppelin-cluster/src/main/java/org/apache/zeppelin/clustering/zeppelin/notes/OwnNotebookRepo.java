@@ -197,6 +197,8 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   public Note setNoteRevision(
       String noteId, String notePath, String revId, AuthenticationInfo subject) throws IOException {
     Note note = get(noteId, notePath, revId, subject);
+    // The hook of this method sets the user of a restored schedule.
+    note.setConfig(note.getConfig());
     save(note, subject);
     return note;
   }

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -209,7 +210,8 @@ public final class RestGateway implements ClusterRest {
       return denied;
     }
     try {
-      present.get().begin(noteId.get(), NoteRequests.change(call.method(), call.path()));
+      Change change = NoteRequests.change(call.method(), call.path());
+      present.get().begin(noteId.get(), change, call.user(), asker::roles);
       if (NoteRequests.stopsRun(call.method(), call.path())) {
         // Zeppelin aborts only paragraphs, and would miss a run between two of them.
         runs.get().cancelPresent(noteId.get());

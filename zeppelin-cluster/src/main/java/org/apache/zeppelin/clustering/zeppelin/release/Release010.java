@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -166,11 +165,6 @@ final class Release010 implements ZeppelinRelease {
   @Override
   public NotebookSocket remoteBrowser(String name, Consumer<String> out) {
     return RemoteBrowserSocket010.create(name, out);
-  }
-
-  @Override
-  public Map<String, Object> cronData(Notebook notebook, String noteId) throws IOException {
-    return withNote(notebook, noteId, note -> Map.of("note", note));
   }
 
   @Override

@@ -108,11 +108,6 @@ abstract class SinceRelease011 implements ZeppelinRelease {
   }
 
   @Override
-  public final Map<String, Object> cronData(Notebook notebook, String noteId) {
-    return Map.of("notebook", notebook, "noteId", noteId);
-  }
-
-  @Override
   public final void disconnect(RemoteInterpreterProcess process) {
     try {
       CLOSE.call(process);

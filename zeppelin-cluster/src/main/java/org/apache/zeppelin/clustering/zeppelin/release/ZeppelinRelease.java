@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -96,13 +95,6 @@ public interface ZeppelinRelease {
 
   /** Writes Zeppelin's file of permissions. */
   void save(AuthorizationService permissions) throws IOException;
-
-  /**
-   * The data that Zeppelin's scheduled job of a note needs.
-   *
-   * @throws IOException when the note cannot be read
-   */
-  Map<String, Object> cronData(Notebook notebook, String noteId) throws IOException;
 
   /**
    * Adds a repository in which Zeppelin searches for dependencies. It replaces one with the same
