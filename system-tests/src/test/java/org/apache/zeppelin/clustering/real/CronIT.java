@@ -8,6 +8,9 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -36,6 +39,7 @@ public class CronIT {
   private static final int SERVERS = 3;
   private static final long PERIOD_MILLIS = 10_000;
   private static final String EVERY_PERIOD = "0/10 * * * * ?";
+  private static final String FAR_AWAY = "0 0 0 1 1 ? 2098";
   private static final String EXISTING = "2EXISTING";
 
   /** The servers are in the time zones GMT+1, GMT+2 and GMT+3. */
@@ -65,6 +69,8 @@ public class CronIT {
             TIME_ZONES,
             "--shiro",
             shiro.toString(),
+            "--set",
+            "zeppelin.metric.enable.prometheus=true",
             "--set",
             "zeppelin.notebook.cron.enable=true");
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
@@ -102,6 +108,7 @@ public class CronIT {
   @Test
   public void aNoteFromBeforeTheFirstStartKeepsItsSchedule() throws Exception {
     cluster.await("a run", () -> Files.exists(runsOfExistingNote()), ran -> ran);
+    assertEquals("ann []", userAndRoles(EXISTING));
     ann.delete(1, "/notebook/cron/" + EXISTING);
   }
 
@@ -310,6 +317,134 @@ public class CronIT {
       assertReadWithoutClaim(edited, paragraph);
     }
     ann.delete(1, "/notebook/cron/" + scheduled.id);
+  }
+
+  @Test
+  public void aRestoredScheduleReachesAllServersWithTheUserWhoRestoredIt() throws Exception {
+    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    Scheduled note = new Scheduled(1);
+    note.schedule(2, FAR_AWAY);
+    assertEquals("ann [\"admin\"]", userAndRoles(note.id));
+    try (Browser browser = Browser.open(bob, 3, note.id)) {
+      Map<String, Object> commit = Map.of("noteId", note.id, "commitMessage", "scheduled");
+      String revision =
+          ask(browser, "CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
+              .getAsJsonArray("revisionList")
+              .get(0)
+              .getAsJsonObject()
+              .get("id")
+              .getAsString();
+      note.schedule(2, "0 0 0 2 2 ? 2098");
+      awaitSchedule(note.id, "0 0 0 2 2 ? 2098");
+      Map<String, Object> restore = Map.of("noteId", note.id, "revisionId", revision);
+      ask(browser, "SET_NOTE_REVISION", restore, "SET_NOTE_REVISION");
+    }
+    awaitSchedule(note.id, FAR_AWAY);
+    assertEquals("bob [\"guest\"]", userAndRoles(note.id));
+  }
+
+  @Test
+  public void aPageCannotNameAnotherUser() throws Exception {
+    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    Scheduled note = new Scheduled(1);
+    // Zeppelin 0.12.1 refuses other users itself, but accepts a role of the sender as a user.
+    Map<String, Object> config =
+        Map.of("cron", FAR_AWAY, "cronExecutingUser", "guest", "cronExecutingRoles", "[]");
+    try (Browser browser = Browser.open(bob, 2, note.id)) {
+      Map<String, Object> update = Map.of("id", note.id, "name", note.name, "config", config);
+      JsonObject shown = ask(browser, "NOTE_UPDATE", update, "NOTE_UPDATED");
+      assertEquals("bob", shown.getAsJsonObject("config").get("cronExecutingUser").getAsString());
+    }
+    assertEquals("bob [\"guest\"]", userAndRoles(note.id));
+  }
+
+  @Test
+  public void aCloneRunsAsTheUserWhoMadeIt() throws Exception {
+    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    String original = ann.note(1, "original", "%sample echo hi");
+    ann.post(1, "/notebook/cron/" + original, Map.of("cron", EVERY_PERIOD));
+    String clone =
+        bob.post(2, "/notebook/" + original, Map.of("name", "clone", "notePath", "/clone"))
+            .getAsString();
+    assertEquals("ann [\"admin\"]", userAndRoles(original));
+    ann.delete(1, "/notebook/cron/" + original);
+    awaitSchedule(clone, EVERY_PERIOD);
+    bob.await(
+        "a run as bob",
+        () -> bob.get(3, "/cluster/runs/" + clone).toString(),
+        runs -> runs.contains("\"user\":\"bob\""));
+    // In Zeppelin 0.10, a clone has the owners of its original.
+    bob.post(1, "/notebook/cron/" + clone, Map.of("cron", FAR_AWAY));
+  }
+
+  @Test
+  public void aNoteThatBecomesPrivateLeavesTheMetricAndTheListOfDoctor() throws Exception {
+    Scheduled note = new Scheduled(1);
+    note.schedule(1);
+    cluster.await("the name", CronIT::metrics, all -> all.contains(note.name));
+    note.schedule(1, FAR_AWAY);
+    String listed = note.name + " (" + note.id + ") runs as ann";
+    cluster.await("the schedule", CronIT::doctor, output -> output.contains(listed));
+
+    List<String> only = List.of("ann");
+    ann.put(
+        2,
+        "/notebook/" + note.id + "/permissions",
+        Map.of("owners", only, "writers", only, "runners", only, "readers", only));
+    cluster.await("no name", CronIT::metrics, all -> !all.contains(note.name));
+    cluster.await("no schedule", CronIT::doctor, output -> !output.contains(listed));
+  }
+
+  private static String metrics() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (int server = 1; server <= SERVERS; server++) {
+      try (InputStream in = URI.create(cluster.url(server) + "/metrics").toURL().openStream()) {
+        all.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    return all.toString();
+  }
+
+  /** Returns the output for server 3, also if it has problems. */
+  private static String doctor() throws InterruptedException {
+    String release = System.getProperty("cluster.zeppelin", "");
+    try {
+      return cluster.execute(
+          List.of(
+              "env",
+              "ZEPPELIN_CONF_DIR=" + FOLDER.getRoot().toPath().resolve("cluster/n3/conf"),
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              "-jar",
+              System.getProperty("cluster.jar"),
+              "doctor",
+              release.isEmpty() ? System.getProperty("zeppelin.home") : release));
+    } catch (IOException e) {
+      return e.getMessage();
+    }
+  }
+
+  private static JsonObject ask(Browser browser, String op, Map<String, Object> data, String answer)
+      throws Exception {
+    browser.say(op, new Gson().toJsonTree(data).getAsJsonObject());
+    return cluster.await(answer, () -> browser.heard(answer), all -> !all.isEmpty()).get(0);
+  }
+
+  private static String userAndRoles(String noteId) throws Exception {
+    JsonObject config =
+        ann.get(1, "/notebook/" + noteId).getAsJsonObject().getAsJsonObject("config");
+    return config.get("cronExecutingUser").getAsString()
+        + " "
+        + config.get("cronExecutingRoles").getAsString();
+  }
+
+  private static void awaitSchedule(String noteId, String cron) throws Exception {
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      ann.await(
+          cron + " on server " + server,
+          () -> ann.get(asked, "/cluster/runs/" + noteId).getAsJsonObject(),
+          runs -> runs.has("cron") && runs.get("cron").getAsString().equals(cron));
+    }
   }
 
   private static void awaitUnowned(String... noteIds) throws Exception {
