@@ -59,6 +59,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private final ZeppelinCron local;
   private final CronCoordinator firings;
   private final ScheduleZone zone;
+  private final boolean logins;
   private final String adminRole;
 
   /** Keeps the publications in the order of the changes. */
@@ -86,6 +87,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.notes = notes;
     this.owners = open.owners();
     this.jobs = jobs;
+    this.logins = !services.settings().zeppelin().getShiroPath().isBlank();
     this.adminRole = services.settings().adminRole();
     this.zone = services.servers().scheduleZone();
     this.local = new ZeppelinCron(zeppelin, services, notes, storage, open, jobs, runs);
@@ -108,7 +110,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
         timer,
         () -> {
           local.hidePrivateNames();
-          if (servers.session().isPresent()) {
+          if (logins && servers.session().isPresent()) {
             local.listExposed();
           }
         },
@@ -259,7 +261,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   @SuppressWarnings("ReferenceEquality") // Revisions and personalised copies equal their note.
   public void configures(
       Note note, Map<String, Object> config, Optional<Note> present, Requester login) {
-    if (!local.hasLogins()) {
+    if (!logins) {
       return;
     }
     if (!login.noteId().equals(note.getId())) {

@@ -243,19 +243,13 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     }
   }
 
-  boolean hasLogins() {
-    return !configuration.getShiroPath().isBlank();
-  }
-
   /** Updates the list for the command {@code doctor}. */
   void listExposed() {
     Map<String, String> paths = new HashMap<>();
-    if (hasLogins()) {
-      for (String noteId : scheduled()) {
-        String path = notes.getNotesInfo().get(noteId);
-        if (path != null && present(noteId)) {
-          paths.put(noteId, path);
-        }
+    for (String noteId : scheduled()) {
+      String path = notes.getNotesInfo().get(noteId);
+      if (path != null && present(noteId)) {
+        paths.put(noteId, path);
       }
     }
     try {

@@ -204,6 +204,8 @@ public class ScheduledNotesTest {
   @Test
   public void withoutLoginsTheNamedUserStays() {
     when(services.settings().zeppelin().getShiroPath()).thenReturn("");
+    scheduled.close();
+    scheduled = new ScheduledNotes(services, zeppelin, notes, null, open, jobs, null);
     assertEquals(config(SIX, "ann", "staff"), set(note, config(SIX, "ann", "staff"), "guest"));
   }
 }
