@@ -55,6 +55,12 @@ final class RunsCommand extends ClusterCommand {
   @Option(names = "--start", description = "run all paragraphs of the note as this user")
   private boolean start;
 
+  @Option(
+      names = "--param",
+      paramLabel = "NAME=VALUE",
+      description = "with --start: the value of a form for this run; can be repeated")
+  private List<String> parameters = new ArrayList<>();
+
   @Option(names = "--cancel", description = "cancel the run")
   private boolean cancel;
 
@@ -96,6 +102,22 @@ final class RunsCommand extends ClusterCommand {
     if (note != null && only != null) {
       throw new CommandException(ExitStatus.USAGE, "Give either NOTE or --only");
     }
+    if (!start && !parameters.isEmpty()) {
+      throw new CommandException(ExitStatus.USAGE, "Give --param only with --start");
+    }
+    if (parameters.stream().anyMatch(parameter -> parameter.indexOf('=') < 1)) {
+      throw new CommandException(ExitStatus.USAGE, "Give --param as NAME=VALUE");
+    }
+  }
+
+  /** Servers of earlier releases accept only an empty object. */
+  private Json startRequest() {
+    Json values = Json.empty();
+    for (String parameter : parameters) {
+      String[] parts = parameter.split("=", 2);
+      values = values.with(parts[0], parts[1]);
+    }
+    return parameters.isEmpty() ? values : Json.empty().with("params", values);
   }
 
   @Override
@@ -112,7 +134,7 @@ final class RunsCommand extends ClusterCommand {
       print(one, history(one));
       return ExitStatus.OK;
     }
-    Json run = start ? client.post(path, Json.empty()).body() : chosen(client, path);
+    Json run = start ? client.post(path, startRequest()).body() : chosen(client, path);
     if (cancel) {
       run = client.delete(path + "/" + ClusterClient.encode(run.get("id").text())).body();
     }

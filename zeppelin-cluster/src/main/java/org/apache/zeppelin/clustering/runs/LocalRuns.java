@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Access to the notes of this server's Zeppelin for their runs. Thread safe. */
@@ -17,8 +18,15 @@ public interface LocalRuns {
   /** Gives the note an owner if it has none. Blocks. */
   void claim(String noteId) throws IOException;
 
-  /** Prepares a run that was requested by {@link Runs#start}, or that starts again from its top. */
-  LocalRun open(Run run, Set<String> roles) throws IOException;
+  /** Returns the parameters of {@link Runs#start} as a text that may be written to the log. */
+  String seal(Map<String, Object> parameters) throws IOException;
+
+  /**
+   * Prepares a run that was requested by {@link Runs#start}, or that starts again from its top.
+   *
+   * @param sealed a result of {@link #seal}; null if the run has no parameters
+   */
+  LocalRun open(Run run, Set<String> roles, String sealed) throws IOException;
 
   /** Prepares the continuation of a run that has begun. */
   LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException;

@@ -403,10 +403,11 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Run not continued note={}", noteId, e);
+      boolean first = RunEntries.state(entry.get()).driver.isEmpty();
       // Only a driver recovers the sent paragraph, so the checks retry.
-      if (local.owns(noteId)
-          && (checks >= CHECKS_UNTIL_FAILED || RunEntries.state(entry.get()).driver.isEmpty())) {
-        fail(entry.get(), "The run was not continued: " + e.getMessage());
+      if (local.owns(noteId) && (checks >= CHECKS_UNTIL_FAILED || first)) {
+        String what = first ? "The run was not started: " : "The run was not continued: ";
+        fail(entry.get(), what + e.getMessage());
       }
     } finally {
       if (driving == null) {
@@ -428,7 +429,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       return null;
     }
     LocalRun execution =
-        continued ? local.reopen(run, plan.get(), state.isolation) : local.open(run, state.roles);
+        continued
+            ? local.reopen(run, plan.get(), state.isolation)
+            : local.open(run, state.roles, state.parameters);
     RunDriver driver = driver(execution, continued ? plan.get() : execution.plan(), state);
     if (!driver.take(Optional.of(entry))) {
       return null;
@@ -571,12 +574,14 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Commits a run without a driver. The owner of the note finds it. */
   @Override
-  public String start(String noteId, String user, Set<String> roles) throws IOException {
+  public String start(String noteId, String user, Set<String> roles, Map<String, Object> parameters)
+      throws IOException {
     if (!local.listed(noteId)) {
       throw new IOException("There is no note " + noteId);
     }
     RunState state = new RunState(newRun(noteId, Run.Trigger.CLUSTER, user).build());
     state.roles = new TreeSet<>(roles);
+    state.parameters = parameters.isEmpty() ? null : local.seal(parameters);
     try {
       Result result = Blocking.await(metadata.commit(List.of(RunEntries.set(0, state, false))));
       if (result.getCode() == ResultCode.CONFLICT) {

@@ -105,6 +105,7 @@ final class RunDriver implements RunControl {
       state.run = state.run.toBuilder().server(server).count(plan.paragraphs().size()).build();
       state.isolation = local.isolation();
       state.roles = Set.of();
+      state.parameters = null;
     }
     state.takeOver(token, server);
     state.certain |= state.hasArrived(local.state(state.sent));

@@ -29,6 +29,9 @@ final class RunState {
   /** The roles with which the run was requested, until its first driver has it. */
   Set<String> roles = Set.of();
 
+  /** See {@link LocalRuns#seal}; null if there are none, or the first driver has the run. */
+  String parameters;
+
   /** See {@link LocalRun#isolation}. */
   String isolation = "";
 

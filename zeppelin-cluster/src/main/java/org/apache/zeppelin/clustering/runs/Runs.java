@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,11 +36,14 @@ public interface Runs {
    * metadata has the run, not until the run ends.
    *
    * @param roles the user's roles, with or without the user's name
+   * @param parameters values for the forms of all paragraphs
    * @return the id of the run
+   * @throws IllegalArgumentException if the parameters are too large, with a message for the user
    * @throws AlreadyRunningException if another run of the note has not ended
    * @throws IOException if the run may not have started, with a message for the user
    */
-  String start(String noteId, String user, Set<String> roles) throws IOException;
+  String start(String noteId, String user, Set<String> roles, Map<String, Object> parameters)
+      throws IOException;
 
   /**
    * Cancels the running paragraph of a run, and sends no further one. Blocks until the request is

@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -46,8 +48,14 @@ final class JsonBody {
     throw new IllegalArgumentException("The request body must be a JSON object");
   }
 
-  boolean isEmpty() {
-    return fields.entrySet().isEmpty();
+  /** All fields, with the types that Zeppelin's REST API gives to the values of forms. */
+  Map<String, Object> values() {
+    Gson gson = new Gson();
+    Map<String, Object> values = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonElement> field : fields.entrySet()) {
+      values.put(field.getKey(), gson.fromJson(field.getValue(), Object.class));
+    }
+    return values;
   }
 
   String text(String field, String otherwise) {

@@ -107,16 +107,22 @@ public final class RunRequests {
       case "GET 3":
         return call.note(parts[1], Right.READ, () -> call.run(parts[1], parts[2]));
       case "POST 2":
-        if (!new JsonBody(content).isEmpty()) {
-          throw new IllegalArgumentException(
-              "This call takes no parameters. Send them with POST /api/notebook/job/" + parts[1]);
-        }
-        return call.note(parts[1], Right.RUN, () -> call.start(parts[1]));
+        return call.note(parts[1], Right.RUN, () -> call.start(parts[1], parameters(content)));
       case "DELETE 3":
         return call.note(parts[1], Right.RUN, () -> call.cancel(parts[1], parts[2]));
       default:
         return Outcome.missing("Not found: " + method + " /cluster/" + path);
     }
+  }
+
+  /** Other fields are refused, because the note would run without the values in them. */
+  private static Map<String, Object> parameters(byte[] content) {
+    JsonBody body = new JsonBody(content);
+    if (!Set.of("params").containsAll(body.values().keySet())) {
+      throw new IllegalArgumentException(
+          "The request body must be empty, or {\"params\":{\"name\":\"value\"}}");
+    }
+    return body.object("params").map(JsonBody::values).orElse(Map.of());
   }
 
   private static int limit(String query) {
@@ -266,9 +272,9 @@ public final class RunRequests {
       return Outcome.missing("Note " + noteId + " has no run " + runId + " among its last runs");
     }
 
-    Outcome start(String noteId) throws IOException {
+    Outcome start(String noteId, Map<String, Object> parameters) throws IOException {
       try {
-        return run(noteId, all.start(noteId, user, names));
+        return run(noteId, all.start(noteId, user, names, parameters));
       } catch (AlreadyRunningException e) {
         return Outcome.conflict(e.getMessage());
       }

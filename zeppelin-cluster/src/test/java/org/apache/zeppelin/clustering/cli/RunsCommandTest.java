@@ -204,4 +204,17 @@ public class RunsCommandTest {
     assertEquals(ExitStatus.USAGE, runs("A", "--only", "failed"));
     assertEquals(List.of(), server.requests());
   }
+
+  @Test
+  public void aStartSendsItsParameters() {
+    server.on("POST runs/A", run("running", ""));
+    assertEquals(ExitStatus.USAGE, runs("A", "--param", "a=1"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--start", "--param", "a"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--start", "--param", "=1"));
+    assertEquals(List.of(), server.requests());
+
+    assertEquals(0, runs("A", "--start", "--param", "a=x=1,y", "--param", "b="));
+    String sent = "POST runs/A {\"params\":{\"a\":\"x=1,y\",\"b\":\"\"}}";
+    assertTrue(server.requests().toString(), server.requests().contains(sent));
+  }
 }

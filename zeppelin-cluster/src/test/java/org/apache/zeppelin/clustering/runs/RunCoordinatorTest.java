@@ -91,7 +91,7 @@ public class RunCoordinatorTest {
       LocalRuns local = mock(LocalRuns.class);
       when(local.listed(anyString())).then(call -> !removed.contains(call.<String>getArgument(0)));
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
-      when(local.open(any(), any())).then(call -> new Paragraphs(2));
+      when(local.open(any(), any(), any())).then(call -> new Paragraphs(2));
       when(local.reopen(any(), any(), any())).then(call -> reopen());
       doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
           .when(local)
@@ -454,9 +454,9 @@ public class RunCoordinatorTest {
 
   @Test
   public void theOwnerRunsWhatAnotherServerHasStarted() throws Exception {
-    String id = servers.get(1).start(note, "ann", Set.of());
+    String id = servers.get(1).start(note, "ann", Set.of(), Map.of());
 
-    assertThrows(AlreadyRunningException.class, () -> servers.get(2).start(note, "bob", Set.of()));
+    assertThrows(AlreadyRunningException.class, () -> servers.get(2).start(note, "bob", Set.of(), Map.of()));
     assertThrows(AlreadyRunningException.class, () -> run(new Paragraphs(1)));
     TestNodes.await("the run on the owner", () -> servers.get(0).find(note, id).isPresent());
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -52,14 +53,19 @@ final class SimulatedRuns implements LocalRuns {
   }
 
   @Override
-  public LocalRun open(Run run, Set<String> roles) throws IOException {
+  public String seal(Map<String, Object> parameters) {
+    return parameters.toString();
+  }
+
+  @Override
+  public LocalRun open(Run run, Set<String> roles, String sealed) throws IOException {
     return new Execution(run, zeppelin.text(run.noteId()));
   }
 
   @Override
   public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
     promises.continued(run.id());
-    return open(run, Set.of());
+    return open(run, Set.of(), null);
   }
 
   @Override

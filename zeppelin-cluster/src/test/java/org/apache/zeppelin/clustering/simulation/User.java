@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -99,7 +100,7 @@ final class User implements Runnable {
         promises.runs.cancelling(running.get(0).id());
         server.runs().cancel(running.get(0).noteId(), running.get(0).id());
       } else {
-        promises.runs.started(noteId, server.runs().start(noteId, name, Set.of()));
+        promises.runs.started(noteId, server.runs().start(noteId, name, Set.of(), Map.of()));
       }
     } catch (IOException e) {
       tell("start or cancel a run", false);

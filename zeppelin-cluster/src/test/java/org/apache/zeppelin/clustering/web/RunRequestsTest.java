@@ -229,7 +229,9 @@ public class RunRequestsTest {
     for (String request : List.of("POST runs", "DELETE runs/R1", "PUT runs/R1", "POST runs/R1/a")) {
       expect(404, "ann", request);
     }
-    assertEquals(400, call("ann", "POST runs/R1", "{\"params\":{}}").status());
+    for (String content : List.of("{\"params\":[]}", "{\"day\":\"1\"}", "[]", "{")) {
+      assertEquals(content, 400, call("ann", "POST runs/R1", content).status());
+    }
     expect(403, "bob", "GET runsx");
     assertEquals(List.of(), runs.running());
   }
@@ -242,5 +244,12 @@ public class RunRequestsTest {
     for (String request : List.of("GET runs", "GET runs/R1", "GET runs/R1/r1", "POST runs/R1")) {
       assertTrue(expect(503, "root", request).contains("no majority"));
     }
+  }
+
+  @Test
+  public void aStartTakesParameters() {
+    String content = "{\"params\":{\"day\":\"<1>\",\"boxes\":[\"a\"]}}";
+    assertEquals(200, call("ann", "POST runs/" + note("R1"), content).status());
+    assertEquals(Map.of("day", "<1>", "boxes", List.of("a")), runs.lastParameters());
   }
 }

@@ -24,7 +24,9 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
@@ -40,6 +42,7 @@ import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -354,20 +357,53 @@ public final class ZeppelinRuns implements LocalRuns {
     }
     if (!parameters.given.isEmpty()) {
       execution.use(parameters);
-      String json = GSON.toJson(parameters);
-      setup.tooLarge =
-          json.getBytes(StandardCharsets.UTF_8).length > services.settings().runParameterBytes();
-      if (!setup.tooLarge) {
-        // Parameters can be secrets, so they are protected like credentials.
-        setup.encrypted = cipher.isPresent();
-        setup.parameters = setup.encrypted ? cipher.get().encrypt(json) : json;
-      }
+      store(parameters, setup);
     }
     return execution;
   }
 
+  private void store(RunSetup.Parameters parameters, RunSetup setup) throws IOException {
+    String json = GSON.toJson(parameters);
+    setup.tooLarge =
+        json.getBytes(StandardCharsets.UTF_8).length > services.settings().runParameterBytes();
+    if (!setup.tooLarge) {
+      // Parameters can be secrets, so they are protected like credentials.
+      setup.encrypted = cipher.isPresent();
+      setup.parameters = setup.encrypted ? cipher.get().encrypt(json) : json;
+    }
+  }
+
+  private RunSetup.Parameters stored(RunSetup setup) throws IOException {
+    try {
+      String json =
+          setup.encrypted ? cipher.orElseThrow().decrypt(setup.parameters) : setup.parameters;
+      return GSON.fromJson(json, RunSetup.Parameters.class);
+    } catch (IOException | RuntimeException e) {
+      // Without the cause: its message may contain the parameters.
+      throw new IOException("its parameters were encrypted with another " + ZeppelinCipher.KEY);
+    }
+  }
+
   @Override
-  public LocalRun open(Run run, Set<String> requested) throws IOException {
+  public String seal(Map<String, Object> parameters) throws IOException {
+    if (services.metadata().local().format().number() < Format.RECORDS) {
+      // An owner of an earlier release would run the note without them.
+      throw new IOException("Cannot start a run with parameters: " + FirstFormat.OBSTACLE);
+    }
+    RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
+    store(new RunSetup.Parameters(parameters), setup);
+    if (setup.tooLarge) {
+      throw new IllegalArgumentException(
+          "The run was not started: its parameters exceed "
+              + Words.count(services.settings().runParameterBytes(), "byte")
+              + ". Shorten them, or raise "
+              + ClusterSettings.RUN_PARAMETERS);
+    }
+    return text(setup);
+  }
+
+  @Override
+  public LocalRun open(Run run, Set<String> requested, String sealed) throws IOException {
     Note note = note(run.noteId());
     if (run.trigger() == Run.Trigger.SCHEDULE) {
       // The run starts again from its top.
@@ -375,7 +411,9 @@ public final class ZeppelinRuns implements LocalRuns {
       return wholeNote(note, run, userOfSchedule(note), true, Map.of());
     }
     AuthenticationInfo user = new AuthenticationInfo(run.user(), new HashSet<>(requested), "");
-    return wholeNote(note, run, user, false, Map.of());
+    Map<String, Object> given =
+        sealed == null ? Map.of() : stored(GSON.fromJson(sealed, RunSetup.class)).given;
+    return wholeNote(note, run, user, false, given);
   }
 
   @Override
@@ -394,13 +432,10 @@ public final class ZeppelinRuns implements LocalRuns {
         setup.tooLarge ? "its parameters exceed " + ClusterSettings.RUN_PARAMETERS : null;
     try {
       if (setup.parameters != null) {
-        String json =
-            setup.encrypted ? cipher.orElseThrow().decrypt(setup.parameters) : setup.parameters;
-        execution.use(GSON.fromJson(json, RunSetup.Parameters.class));
+        execution.use(stored(setup));
       }
-    } catch (IOException | RuntimeException e) {
-      // Without the cause: its message may contain the parameters.
-      obstacle = "its parameters were encrypted with another " + ZeppelinCipher.KEY;
+    } catch (IOException e) {
+      obstacle = e.getMessage();
     }
     execution.continues(obstacle);
     return execution;

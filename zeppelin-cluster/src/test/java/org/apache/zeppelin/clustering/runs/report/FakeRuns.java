@@ -23,6 +23,11 @@ public final class FakeRuns implements Runs {
   private final List<Schedule> schedules = new ArrayList<>();
   private final List<Consumer<Run>> listeners = new ArrayList<>();
   private int count;
+  private Map<String, Object> lastParameters;
+
+  public Map<String, Object> lastParameters() {
+    return lastParameters;
+  }
 
   /** Returns a run of a schedule with three paragraphs and a new id. */
   public Run.Builder next(String noteId) {
@@ -79,12 +84,14 @@ public final class FakeRuns implements Runs {
   }
 
   @Override
-  public String start(String noteId, String user, Set<String> roles) throws IOException {
+  public String start(String noteId, String user, Set<String> roles, Map<String, Object> parameters)
+      throws IOException {
     if (running.stream().anyMatch(run -> run.noteId().equals(noteId))) {
       throw new AlreadyRunningException(noteId);
     }
     Run run = next(noteId).trigger(Run.Trigger.CLUSTER).user(user).build();
     running.add(run);
+    lastParameters = parameters;
     return run.id();
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -127,7 +128,7 @@ public class ClusterMetricsTest {
     runs.end("A", Outcome.FAILED, Outcome.FAILED, Outcome.SKIPPED);
     runs.end("B", Outcome.MISSED);
     runs.end(runs.next("C").trigger(Trigger.BROWSER).outcome(Outcome.FAILED));
-    runs.start("C", "ann", Set.of());
+    runs.start("C", "ann", Set.of(), Map.of());
     assertValue(failed, 2);
     assertValue(failing, 1);
     assertValue("zeppelin_cluster_runs_total{outcome=\"missed\",trigger=\"schedule\",}", 1);
