@@ -191,6 +191,24 @@ tests:
       - eval_time: 110m
         alertname: ZeppelinScheduledRunsFail
 
+  - name: a run that is overdue for 5 min
+    interval: 1m
+    input_series:
+      - series: zeppelin_cluster_late_runs{job="zeppelin", instance="a", state="overdue"}
+        values: 0 1x4 0x5
+      - series: zeppelin_cluster_late_runs{job="zeppelin", instance="b", state="overdue"}
+        values: 0 1x4 0x5
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ZeppelinRunsLate
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin, state: overdue}
+            exp_annotations:
+              summary: Runs of notes are overdue
+              description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+      - eval_time: 8m
+        alertname: ZeppelinRunsLate
+
   - name: a disk that hangs for a moment, and later for 5 min
     interval: 1m
     input_series:

@@ -73,6 +73,15 @@ groups:
           summary: Scheduled runs of notes have the outcome {{ $labels.outcome }}
           description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
 
+      - alert: ZeppelinRunsLate
+        expr: max by (job, state) (zeppelin_cluster_late_runs) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Runs of notes are {{ $labels.state }}
+          description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+
       # Only for notes on the disks of the servers.
       - alert: ZeppelinStorageBehind
         expr: zeppelin_cluster_storage_incomplete_notes > 0

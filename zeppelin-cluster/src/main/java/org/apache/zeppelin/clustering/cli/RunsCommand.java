@@ -233,6 +233,14 @@ final class RunsCommand extends ClusterCommand {
     return runs;
   }
 
+  /** The running and waiting runs, with the reason of a delay. */
+  private static Stream<Json> unfinished(Json note) {
+    Json overdue = note.get("overdue");
+    List<Json> running = overdue.isAbsent() ? note.get("running").items() : List.of(overdue);
+    return Stream.concat(running.stream(), Stream.of(note.get("waiting")))
+        .filter(run -> !run.isAbsent());
+  }
+
   private static String title(Json run) {
     return "Run " + run.get("id").text() + " of note " + run.get("noteId").text();
   }
@@ -266,9 +274,7 @@ final class RunsCommand extends ClusterCommand {
     Table table = new Table("ID", "PATH", "SCHEDULE", "NEXT", "LAST RUNS", "DUE", "OUTCOME");
     for (Json each : list.get("notes").items()) {
       Optional<Json> run =
-          Stream.concat(
-                  each.get("running").items().stream(),
-                  Stream.of(each.get("failure"), each.get("last")))
+          Stream.concat(unfinished(each), Stream.of(each.get("failure"), each.get("last")))
               .filter(candidate -> !candidate.isAbsent())
               .findFirst();
       table.add(
@@ -300,7 +306,10 @@ final class RunsCommand extends ClusterCommand {
 
   private static String history(Json note) {
     Table table = new Table("RUN", "DUE", "START", "TIME", "TRIGGER", "USER", "SERVERS", "OUTCOME");
-    for (Json run : runs(note)) {
+    List<Json> runs =
+        Stream.concat(unfinished(note), note.get("history").items().stream())
+            .collect(Collectors.toList());
+    for (Json run : runs) {
       Instant end = run.get("end").time().orElseGet(Instant::now);
       table.add(
           run.get("id").text(),
@@ -320,7 +329,7 @@ final class RunsCommand extends ClusterCommand {
             + (note.get("next").isAbsent() ? "" : ", next run " + time(note.get("next")));
     return Words.printable(head)
         + System.lineSeparator()
-        + (runs(note).isEmpty() ? "The note has no runs." + System.lineSeparator() : table);
+        + (runs.isEmpty() ? "The note has no runs." + System.lineSeparator() : table);
   }
 
   private static String time(Json time) {

@@ -33,7 +33,7 @@ final class FiringClaims {
   private static final Logger LOGGER = LoggerFactory.getLogger(FiringClaims.class);
 
   private static final String SKIPPED = "Firing skipped note={} scheduled={} reason=\"{}\"";
-  private static final String RUNNING = "the note is still running";
+  private static final String RUNNING = "the note is still running or waiting";
 
   /** Limits the records that all servers write at once when the majority returns. */
   private static final int MOST_DROPPED = 5;

@@ -18,8 +18,12 @@ public interface LocalRun {
     UNKNOWN
   }
 
-  /** The plan of a run that starts on this server. */
-  RunPlan plan();
+  /**
+   * The plan of a run that starts on this server.
+   *
+   * @throws IOException if the note sets an invalid limit, with a message for the user
+   */
+  RunPlan plan() throws IOException;
 
   /** Names the processes that belong only to this run; empty if it uses the usual ones. */
   String isolation();
@@ -32,7 +36,7 @@ public interface LocalRun {
 
   ParagraphState state(String paragraphId);
 
-  /** Runs the paragraph. Returns at its end, or when {@link RunControl#left} is true. */
+  /** Runs the paragraph. Returns at its end, or when the run has left or gives up. */
   Step execute(String paragraphId, RunControl control);
 
   /**

@@ -29,10 +29,19 @@ public final class Run {
     SUCCEEDED,
     FAILED,
     CANCELLED,
-    /** The schedule was due while the note was still running. */
+    /** The schedule was due while the note was still running or waiting. */
     SKIPPED,
-    /** The schedule was due while no majority of servers was reachable, or at an omitted time. */
-    MISSED
+    /** The schedule was due, but the note could not run. The error has the reason. */
+    MISSED,
+    /** Only in {@link Runs#late}; never stored, because earlier releases cannot read it. */
+    OVERDUE,
+    /** Only in {@link Runs#waiting} and {@link Runs#late}; never stored. */
+    WAITING;
+
+    /** True for the outcomes in the history. */
+    public boolean isEnd() {
+      return this != RUNNING && this != OVERDUE && this != WAITING;
+    }
   }
 
   /** Begins the error of a run whose next paragraph was removed. */
@@ -110,6 +119,11 @@ public final class Run {
 
   public Trigger trigger() {
     return trigger;
+  }
+
+  /** False if a browser or a paragraph has started the run. */
+  public boolean isUnattended() {
+    return trigger != Trigger.BROWSER && trigger != Trigger.PARAGRAPH;
   }
 
   /** The scheduled time; without a schedule, the time of the request. */

@@ -24,8 +24,11 @@ public interface RunControl {
   /** Reports that the process is executing the paragraph that this server recovers. */
   void arrived();
 
-  /** True if a user has cancelled the run. */
+  /** True if a user has cancelled the run, or it has exceeded its time limit. */
   boolean cancelled();
+
+  /** True if the run must not wait any longer for a paragraph that its time limit has cancelled. */
+  boolean givesUp();
 
   /** True if this server does not have the run any more. */
   boolean left();

@@ -3,7 +3,6 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,9 +17,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -67,11 +65,16 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** As many as Zeppelin has for runs that no caller waits for. */
   private static final int BACKGROUND_THREADS = 50;
 
+  private static final String PARAGRAPH_RUNS = "A paragraph of the note was still running";
+
   private final Metadata metadata;
   private final Servers servers;
   private final LocalRuns local;
   private final RetryingWriter retryingWriter;
   private final RunEntries entries;
+  private final RunLimits limits;
+  private final RunWatch ages;
+  private final List<Consumer<Run>> lateListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Run>> listeners = new CopyOnWriteArrayList<>();
 
   /** The notes whose run has a driver here, or is getting one. Completed when it has none. */
@@ -103,12 +106,16 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       Servers servers,
       LocalRuns local,
       RetryingWriter retryingWriter,
-      int kept) {
+      int kept,
+      RunLimits limits,
+      LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
     this.local = local;
     this.retryingWriter = retryingWriter;
     this.entries = new RunEntries(metadata, kept);
+    this.limits = limits;
+    this.ages = new RunWatch(metadata, entries, limits, nanoTicker, this::reportLate);
   }
 
   /** Starts to follow the log. Call this before this server's session is opened. */
@@ -217,7 +224,10 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   }
 
   private RunDriver driver(LocalRun execution, RunPlan plan, RunState state) {
-    return new RunDriver(metadata, entries, servers.requireSession(), execution, plan, state);
+    String session = servers.requireSession();
+    String runId = state.run.id();
+    return new RunDriver(
+        metadata, entries, session, execution, plan, state, limits, () -> ages.ageMillis(runId));
   }
 
   private Optional<Run> drive(Run run, LocalRun execution, RunDriver driver, boolean continued) {
@@ -269,7 +279,16 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   private void ended(Run run) {
     LOGGER.info("Run ended {}", run);
-    for (Consumer<Run> listener : listeners) {
+    tell(listeners, run);
+  }
+
+  private void reportLate(Run run) {
+    LOGGER.warn("Run is late {} user={} reason=\"{}\"", run, run.user(), run.error());
+    tell(lateListeners, run);
+  }
+
+  private static void tell(List<Consumer<Run>> all, Run run) {
+    for (Consumer<Run> listener : all) {
       try {
         listener.accept(run);
       } catch (RuntimeException e) {
@@ -283,6 +302,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     Map<String, Integer> counts = new HashMap<>();
     MetadataView view = metadata.local();
     Optional<String> session = servers.session();
+    ages.check(session.isPresent());
     if (session.isPresent()) {
       view.versions(RunEntries.STATE)
           .forEach(
@@ -303,7 +323,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    */
   private void check(String noteId, int checks) {
     Runnable work = waiting.get(noteId);
-    if (work != null && entries.present(noteId).filter(RunEntries::cancelled).isPresent()) {
+    if (work != null && entries.present(noteId).filter(this::mustEnd).isPresent()) {
       DaemonThreads.offer(executor, () -> unlessBegun(noteId, work));
     }
     Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
@@ -332,6 +352,12 @@ public final class RunCoordinator implements Runs, AutoCloseable {
                 + " it has an earlier release, then run the note again.");
       }
     }
+  }
+
+  private boolean mustEnd(Entry entry) {
+    Run run = RunEntries.state(entry).run;
+    return RunEntries.cancelled(entry)
+        || ages.limitsOf(run.noteId()).exceeded(ages.ageMillis(run.id()));
   }
 
   private boolean isChosen(String noteId) {
@@ -479,14 +505,23 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** True if a run of the note has started for this scheduled time. */
   public boolean hasStarted(String noteId, long dueMillis) {
-    return runsOf(noteId)
-        .anyMatch(run -> run.trigger() == Run.Trigger.SCHEDULE && run.dueMillis() == dueMillis);
+    return entries.hasStarted(noteId, dueMillis);
   }
 
-  /** The present run before the history, so that a run that ends meanwhile is not missed. */
-  private Stream<Run> runsOf(String noteId) {
-    Optional<Run> present = entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
-    return Stream.concat(present.stream(), entries.records(noteId).stream());
+  /** Records a firing that was due while its note was busy, with the reason. Does not block. */
+  public void skipped(String noteId, long dueMillis) {
+    Run.Builder firing = newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis);
+    if (ages.waitingFiring(noteId).filter(run -> run.dueMillis() != dueMillis).isPresent()) {
+      notStarted(
+          firing, Run.Outcome.SKIPPED, "The previous run had not started: " + RunWatch.NO_SLOT);
+    } else if (isRunning(noteId)) {
+      notStarted(firing, Run.Outcome.SKIPPED, "The note was still running");
+    } else {
+      // There is no run that could be reported as overdue.
+      boolean again =
+          history(noteId).stream().limit(1).anyMatch(last -> last.error().equals(PARAGRAPH_RUNS));
+      notStarted(firing, again ? Run.Outcome.MISSED : Run.Outcome.SKIPPED, PARAGRAPH_RUNS);
+    }
   }
 
   /** Records a missed firing once, however many servers report it. Does not block. */
@@ -500,8 +535,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Like {@link #missed(String, long)}, with another reason for the user. */
   public void missed(String noteId, long dueMillis, String reason) {
-    byte[] firing = (noteId + " " + dueMillis).getBytes(StandardCharsets.UTF_8);
-    String id = UUID.nameUUIDFromBytes(firing).toString().replace("-", "");
+    String id = RunEntries.firingId(noteId, dueMillis);
     notStarted(
         newRun(id, noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis),
         Run.Outcome.MISSED,
@@ -553,6 +587,16 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   }
 
   @Override
+  public List<Run> waiting() {
+    return ages.waiting();
+  }
+
+  @Override
+  public List<Run> late() {
+    return ages.late();
+  }
+
+  @Override
   public Set<String> notesWithHistory() {
     return entries.notesWithHistory();
   }
@@ -564,7 +608,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   @Override
   public Optional<Run> find(String noteId, String runId) {
-    return runsOf(noteId).filter(run -> run.id().equals(runId)).findFirst();
+    return entries.runsOf(noteId).filter(run -> run.id().equals(runId)).findFirst();
   }
 
   @Override
@@ -658,6 +702,11 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   @Override
   public void addListener(Consumer<Run> ended) {
     listeners.add(ended);
+  }
+
+  /** Adds a listener that one server calls once for each {@link #late} run. It must not block. */
+  public void addLateListener(Consumer<Run> listener) {
+    lateListeners.add(listener);
   }
 
   @Override

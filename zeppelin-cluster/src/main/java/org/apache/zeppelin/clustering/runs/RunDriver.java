@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -41,6 +42,9 @@ final class RunDriver implements RunControl {
   private static final Logger LOGGER = LoggerFactory.getLogger(RunDriver.class);
   private static final long RETRY_MILLIS = 200;
 
+  /** How long a paragraph may take to end after the time limit has cancelled it. */
+  private static final long CANCEL_MILLIS = 10_000;
+
   private static final String UNKNOWN =
       "The server that ran this note was lost, and it is not known whether this paragraph has run."
           + " Check its effects, then run the note again.";
@@ -50,6 +54,8 @@ final class RunDriver implements RunControl {
   private final String session;
   private final LocalRun local;
   private final RunPlan plan;
+  private final RunLimits limits;
+  private final LongSupplier ageMillis;
   private final String noteId;
   private final String token = RunEntries.newId();
 
@@ -59,6 +65,10 @@ final class RunDriver implements RunControl {
 
   private volatile boolean cancelled;
   private volatile boolean left;
+  private volatile boolean gaveUp;
+
+  /** The age at which this driver has found the time limit exceeded; 0 until then. */
+  private volatile long expiredAt;
 
   /** The index of the paragraph that is being executed. */
   private volatile int position;
@@ -80,13 +90,17 @@ final class RunDriver implements RunControl {
       String session,
       LocalRun local,
       RunPlan plan,
-      RunState state) {
+      RunState state,
+      RunLimits limits,
+      LongSupplier ageMillis) {
     this.metadata = metadata;
     this.entries = entries;
     this.session = session;
     this.local = local;
     this.plan = plan;
     this.state = state;
+    this.limits = limits.of(plan);
+    this.ageMillis = ageMillis;
     this.noteId = state.run.noteId();
     this.position = state.run.position();
   }
@@ -291,11 +305,20 @@ final class RunDriver implements RunControl {
   private synchronized void end(Step last) {
     boolean done = last.kind() == Step.Kind.DONE;
     boolean aborted = !done && (last.kind() == Step.Kind.ABORTED || cancelled());
-    if (!done && !aborted) {
+    if (aborted && expired() && !cancelledByUser()) {
+      aborted = false;
+      state.failed(paragraph(), timeoutError());
+    } else if (!done && !aborted) {
       state.failed(paragraph(), last.error());
     }
     state.moveTo(position);
     state.end(aborted, System.currentTimeMillis());
+  }
+
+  private String timeoutError() {
+    return gaveUp && state.isolation.isEmpty()
+        ? limits.error() + " If the cancelled paragraph keeps running, restart its interpreter."
+        : limits.error();
   }
 
   private synchronized boolean commitPosition() {
@@ -325,6 +348,9 @@ final class RunDriver implements RunControl {
     target = process;
     if (recovering) {
       return;
+    }
+    if (expired()) {
+      throw new IOException(limits.error());
     }
     if (process != null && state.lostPredecessor(process, this::isOpen)) {
       replaced =
@@ -366,6 +392,26 @@ final class RunDriver implements RunControl {
 
   @Override
   public boolean cancelled() {
+    return cancelledByUser() || expired();
+  }
+
+  @Override
+  public boolean givesUp() {
+    if (expired() && ageMillis.getAsLong() - expiredAt >= CANCEL_MILLIS) {
+      gaveUp = true;
+    }
+    return gaveUp;
+  }
+
+  private boolean expired() {
+    long age = ageMillis.getAsLong();
+    if (expiredAt == 0 && limits.exceeded(age)) {
+      expiredAt = age;
+    }
+    return expiredAt > 0;
+  }
+
+  private boolean cancelledByUser() {
     if (!cancelled
         && entries
             .present(noteId)

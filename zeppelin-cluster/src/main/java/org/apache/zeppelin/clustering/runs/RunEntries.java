@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.runs;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -38,6 +40,10 @@ final class RunEntries {
   /** Followed by the ids of the note and the run. */
   private static final String ENDED = Keys.LOCK_PREFIX + "ran/";
 
+  /** Followed by the id of a run. Has its age, and whether it was reported as late. */
+  static final String AGE = Keys.LOCK_PREFIX + "run-age/";
+
+  private static final String REPORTED = "reported";
   private static final String CANCELLED = "cancelled";
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
@@ -56,6 +62,12 @@ final class RunEntries {
     return UUID.randomUUID().toString().replace("-", "");
   }
 
+  /** The same on all servers. */
+  static String firingId(String noteId, long dueMillis) {
+    byte[] firing = (noteId + " " + dueMillis).getBytes(StandardCharsets.UTF_8);
+    return UUID.nameUUIDFromBytes(firing).toString().replace("-", "");
+  }
+
   Optional<Entry> present(String noteId) {
     return metadata.local().get(STATE + noteId);
   }
@@ -66,6 +78,37 @@ final class RunEntries {
 
   static boolean cancelled(Entry entry) {
     return entry.getValue().getLock().getOwnerSession().equals(CANCELLED);
+  }
+
+  static long ageMillis(Entry age) {
+    return read(age, Long.class);
+  }
+
+  static boolean reported(Entry age) {
+    return age.getValue().getLock().getOwnerSession().equals(REPORTED);
+  }
+
+  static Command setAge(String runId, long version, long millis, boolean reported) {
+    return EntryCommands.set(AGE + runId, version, value(millis, reported ? REPORTED : ""));
+  }
+
+  /** The present run before the history, so that a run that ends meanwhile is not missed. */
+  Stream<Run> runsOf(String noteId) {
+    Optional<Run> present = present(noteId).map(entry -> state(entry).shown());
+    return Stream.concat(present.stream(), records(noteId).stream());
+  }
+
+  boolean hasStarted(String noteId, long dueMillis) {
+    return runsOf(noteId)
+        .anyMatch(run -> run.trigger() == Run.Trigger.SCHEDULE && run.dueMillis() == dueMillis);
+  }
+
+  /** True if a firing that follows the run was skipped after this log index. */
+  boolean hasSkippedFor(Run run, long index) {
+    return ended(run.noteId()).stream()
+        .filter(entry -> entry.getVersion() > index)
+        .map(entry -> read(entry, Run.class))
+        .anyMatch(other -> other.outcome() == Run.Outcome.SKIPPED && !isScheduledAfter(run, other));
   }
 
   Optional<RunPlan> plan(String noteId) {

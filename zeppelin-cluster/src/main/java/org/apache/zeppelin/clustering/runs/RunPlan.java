@@ -17,12 +17,14 @@ public final class RunPlan {
   private final boolean goesOn;
   private final int restarts;
   private final String setup;
+  private final Long timeoutMillis;
 
   /**
    * @param paragraphs their ids in the order of the run
    * @param states the states of these paragraphs before the run
    * @param goesOn true if an error in a paragraph does not end the run
    * @param restarts how often the run may start again from its top after the loss of a machine
+   * @param timeoutMillis the time limit that the note sets; 0 for no limit, null if it sets none
    * @param setup what else {@link LocalRuns#reopen} needs; no texts of paragraphs
    */
   public RunPlan(
@@ -30,12 +32,14 @@ public final class RunPlan {
       Function<String, ParagraphState> states,
       boolean goesOn,
       int restarts,
+      Long timeoutMillis,
       String setup) {
     this.paragraphs = List.copyOf(paragraphs);
     this.finished =
         paragraphs.stream().map(id -> states.apply(id).finished()).collect(Collectors.toList());
     this.goesOn = goesOn;
     this.restarts = restarts;
+    this.timeoutMillis = timeoutMillis;
     this.setup = setup;
   }
 
@@ -49,6 +53,10 @@ public final class RunPlan {
 
   boolean goesOn() {
     return goesOn;
+  }
+
+  Optional<Long> timeoutMillis() {
+    return Optional.ofNullable(timeoutMillis);
   }
 
   int restarts() {

@@ -131,6 +131,17 @@ final class RunState {
     return run.outcome() != Run.Outcome.RUNNING;
   }
 
+  /** A sentence about what the run waits for. */
+  String activity() {
+    if (hasEnded()) {
+      return "The interpreter processes of the run are being stopped.";
+    }
+    // The position moves only when the next paragraph is sent.
+    return sent.isEmpty()
+        ? "The run waits for an interpreter or a server."
+        : "The last paragraph that was started is number " + (run.position() + 1) + ".";
+  }
+
   /** The run as users see it while it has a record. */
   Run shown() {
     return run.toBuilder().outcome(Run.Outcome.RUNNING).endMillis(0).build();

@@ -19,6 +19,12 @@ public interface Runs {
   /** The runs that have not ended, oldest first. */
   List<Run> running();
 
+  /** The firings that wait for their turn, with the reason as their error. Up to 1 s old. */
+  List<Run> waiting();
+
+  /** The overdue runs, and those that wait too long, with the reason as their error. */
+  List<Run> late();
+
   /** The ids of the notes that have ended runs. */
   Set<String> notesWithHistory();
 

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.DiskState;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
@@ -32,9 +34,9 @@ final class Health {
   /**
    * Returns at least one statement, the most urgent first.
    *
-   * @param installation the statements of {@link InstallHealth}
+   * @param further the statements of {@link InstallHealth} and {@link #lateRuns}
    */
-  static List<Statement> of(HealthInput cluster, List<Statement> installation) {
+  static List<Statement> of(HealthInput cluster, List<Statement> further) {
     List<Statement> statements = new ArrayList<>();
     cluster.disks.forEach((server, disk) -> statements.add(waitsForDisk(cluster, server, disk)));
     if (!cluster.majority) {
@@ -59,7 +61,7 @@ final class Health {
     for (Server server : cluster.servers) {
       server.drain.filter(drain -> server.answers).ifPresent(d -> statements.add(drain(server, d)));
     }
-    statements.addAll(installation);
+    statements.addAll(further);
     if (statements.isEmpty()) {
       statements.add(well(cluster));
     }
@@ -84,6 +86,33 @@ final class Health {
         "Stop the servers with the other data, move their zeppelin.cluster.dir aside, and start them"
             + " with the zeppelin.cluster.addr of the cluster that you keep.",
         "If that cluster has lost its majority, run 'zeppelin-cluster recover' on a survivor first.");
+  }
+
+  /** Names no note, because all users see these statements. */
+  static List<Statement> lateRuns(List<Run> late) {
+    long waiting = late.stream().filter(run -> run.outcome() == Run.Outcome.WAITING).count();
+    long overdue = late.size() - waiting;
+    String find = "Open the tab \"Runs\". For private notes, search the logs for \"Run is late\".";
+    List<Statement> statements = new ArrayList<>();
+    if (overdue > 0) {
+      statements.add(
+          Statement.of(
+              Level.WARNING,
+              Words.count(overdue, "run") + (overdue == 1 ? " is" : " are") + " overdue.",
+              "A note cannot run again until its run ends.",
+              find,
+              "Cancel a run that hangs, or set a time limit: " + RunLimits.TIMEOUT + "."));
+    }
+    if (waiting > 0) {
+      statements.add(
+          Statement.of(
+              Level.WARNING,
+              Words.count(waiting, "scheduled run") + " cannot start.",
+              "A server already executes the maximum number of scheduled runs.",
+              find,
+              "Cancel runs that hang, or raise zeppelin.cluster.cron.runs.max."));
+    }
+    return statements;
   }
 
   private static Statement waitsForDisk(HealthInput cluster, String server, DiskState disk) {

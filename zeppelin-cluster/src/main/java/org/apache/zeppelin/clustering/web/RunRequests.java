@@ -51,6 +51,7 @@ public final class RunRequests {
   private static final Comparator<Note> FAILURES_FIRST =
       Comparator.<Note, Boolean>comparing(note -> note.failure.isEmpty())
           .thenComparing(note -> note.failure.isPresent() && note.schedule.isEmpty())
+          .thenComparing(note -> note.overdue.isEmpty() && note.waiting.isEmpty())
           .thenComparing(note -> note.running.isEmpty())
           .thenComparing(note -> note.schedule.isEmpty())
           .thenComparingLong(
@@ -214,6 +215,12 @@ public final class RunRequests {
       // Before the history: a run that ends meanwhile is then in both, and not in neither.
       Map<String, List<Run>> running =
           all.running().stream().collect(Collectors.groupingBy(Run::noteId));
+      Map<String, Run> waiting = new HashMap<>();
+      all.waiting().forEach(run -> waiting.put(run.noteId(), run));
+      Map<String, Run> overdue = new HashMap<>();
+      for (Run run : all.late()) {
+        (run.outcome() == Run.Outcome.WAITING ? waiting : overdue).put(run.noteId(), run);
+      }
       return noteIds
           .map(
               id ->
@@ -222,7 +229,9 @@ public final class RunRequests {
                       paths.apply(id).orElse(""),
                       Optional.ofNullable(scheduled.get(id)),
                       running.getOrDefault(id, List.of()),
-                      all.history(id)))
+                      all.history(id),
+                      Optional.ofNullable(waiting.get(id)),
+                      Optional.ofNullable(overdue.get(id))))
           .collect(Collectors.toCollection(ArrayList::new));
     }
 
@@ -300,6 +309,8 @@ public final class RunRequests {
             RunJson.addTime(json, "next", schedule.nextMillis());
           });
       json.add("running", array(note.running, this::json));
+      note.waiting.ifPresent(run -> json.add("waiting", json(run)));
+      note.overdue.ifPresent(run -> json.add("overdue", json(run)));
       note.failure.ifPresent(run -> json.add("failure", json(run)));
       note.history.stream().findFirst().ifPresent(run -> json.add("last", json(run)));
       JsonArray outcomes = new JsonArray();
@@ -327,9 +338,17 @@ public final class RunRequests {
     final List<Run> running;
     final List<Run> history;
     final Optional<Run> failure;
+    final Optional<Run> waiting;
+    final Optional<Run> overdue;
 
     Note(
-        String id, String path, Optional<Schedule> schedule, List<Run> running, List<Run> history) {
+        String id,
+        String path,
+        Optional<Schedule> schedule,
+        List<Run> running,
+        List<Run> history,
+        Optional<Run> waiting,
+        Optional<Run> overdue) {
       this.id = id;
       this.path = path;
       this.schedule = schedule;
@@ -338,6 +357,9 @@ public final class RunRequests {
               .filter(run -> history.stream().noneMatch(ended -> ended.id().equals(run.id())))
               .collect(Collectors.toList());
       this.history = history;
+      this.waiting = waiting;
+      Set<String> present = this.running.stream().map(Run::id).collect(Collectors.toSet());
+      this.overdue = overdue.filter(run -> present.contains(run.id()));
       this.failure = RunCounts.failure(history);
     }
   }

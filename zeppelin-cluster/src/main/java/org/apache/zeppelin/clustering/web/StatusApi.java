@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
@@ -28,6 +29,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -51,6 +53,7 @@ public final class StatusApi {
   private final Permitted readers;
   private final Function<String, Optional<String>> paths;
   private final Optional<OwnStorage> storage;
+  private final Supplier<List<Run>> lateRuns;
   private final Timeline timeline;
   private final Notices notices;
   private final BooleanSupplier stillLoggedIn;
@@ -62,6 +65,7 @@ public final class StatusApi {
    * @param readers selects the notes that a user may read
    * @param paths returns the path of a note; must not block
    * @param storage empty if the servers share a storage
+   * @param lateRuns returns the runs that are overdue or wait too long; must not block
    * @param timeline latest events of the cluster
    * @param notices has the message of the administrators
    * @param stillLoggedIn returns whether the login of the present call has not ended meanwhile
@@ -75,6 +79,7 @@ public final class StatusApi {
       Permitted readers,
       Function<String, Optional<String>> paths,
       Optional<OwnStorage> storage,
+      Supplier<List<Run>> lateRuns,
       Timeline timeline,
       Notices notices,
       BooleanSupplier stillLoggedIn,
@@ -86,6 +91,7 @@ public final class StatusApi {
     this.readers = readers;
     this.paths = paths;
     this.storage = storage;
+    this.lateRuns = lateRuns;
     this.timeline = timeline;
     this.notices = notices;
     this.stillLoggedIn = stillLoggedIn;
@@ -172,6 +178,8 @@ public final class StatusApi {
     Map<String, String> names = admin ? ServerNames.hosts(ids) : ServerNames.numbers(ids);
     Map<String, String> members = new HashMap<>(names);
     members.keySet().removeIf(id -> !raft.members().contains(id));
+    List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
+    further.addAll(Health.lateRuns(lateRuns.get()));
     List<Statement> health =
         new ArrayList<>(
             Health.of(
@@ -184,7 +192,7 @@ public final class StatusApi {
                         drainWaitMillis,
                         now)
                     .withDisks(raft.disks(), id -> names.getOrDefault(id, "a former member")),
-                install.of(status.metadata(), members)));
+                further));
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =
           raft.foreign().stream()

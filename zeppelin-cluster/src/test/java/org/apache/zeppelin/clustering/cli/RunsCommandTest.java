@@ -217,4 +217,14 @@ public class RunsCommandTest {
     String sent = "POST runs/A {\"params\":{\"a\":\"x=1,y\",\"b\":\"\"}}";
     assertTrue(server.requests().toString(), server.requests().contains(sent));
   }
+
+  @Test
+  public void listsShowWhyARunWaits() {
+    String note = "{\"id\":\"A\",\"waiting\":" + run("waiting", ",\"error\":\"no slot\"") + "}";
+    server.on("GET runs", "{\"notes\":[" + note + "]}").on("GET runs/A", note);
+    assertEquals(0, runs());
+    assertPrinted("waiting: no slot");
+    assertEquals(0, runs("A"));
+    assertPrinted("waiting: no slot");
+  }
 }

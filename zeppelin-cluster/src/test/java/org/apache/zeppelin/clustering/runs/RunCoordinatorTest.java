@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
@@ -55,6 +57,7 @@ import org.junit.rules.TemporaryFolder;
 /** Three servers with real Raft. Server 0 owns all notes. The simulator covers faults. */
 public class RunCoordinatorTest {
   private static final int KEPT = 3;
+  private static final RunLimits LIMITS = new RunLimits(7_200_000, 3_600_000);
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
@@ -68,6 +71,9 @@ public class RunCoordinatorTest {
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
   private String isolation = "";
   private volatile int restarts;
+  private volatile Long timeoutMillis;
+  private final AtomicInteger seconds = new AtomicInteger();
+  private final List<Run> reported = new CopyOnWriteArrayList<>();
   private volatile Step everyResult = Step.DONE;
   private volatile RunningProcess everyProcess;
   private final AtomicInteger failingReads = new AtomicInteger();
@@ -96,13 +102,18 @@ public class RunCoordinatorTest {
       doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
           .when(local)
           .stopProcesses(any(), any());
+      // The clocks of the servers have nothing in common but their speed.
+      long offset = (servers.size() - 1) * 1_000_000L;
       RunCoordinator runs =
           new RunCoordinator(
               node.metadata,
               node.servers,
               local,
               (key, commands) -> node.metadata.commit(commands),
-              KEPT);
+              KEPT,
+              LIMITS,
+              () -> TimeUnit.SECONDS.toNanos(offset + seconds.get()));
+      runs.addLateListener(reported::add);
       runs.addListener(ended::add);
       servers.add(runs);
     }
@@ -141,7 +152,7 @@ public class RunCoordinatorTest {
     public RunPlan plan() {
       List<String> ids =
           IntStream.range(0, count).mapToObj(i -> "p" + i).collect(Collectors.toList());
-      return new RunPlan(ids, this::state, false, restarts, "");
+      return new RunPlan(ids, this::state, false, restarts, timeoutMillis, "");
     }
 
     @Override
@@ -690,7 +701,9 @@ public class RunCoordinatorTest {
             node.servers.requireSession(),
             new Paragraphs(0),
             entries.plan(note).get(),
-            RunEntries.state(entry.get()));
+            RunEntries.state(entry.get()),
+            LIMITS,
+            () -> 0);
 
     assertTrue(driver.take(entry));
     assertEquals(Optional.empty(), driver.drive(true, () -> true));
@@ -725,5 +738,148 @@ public class RunCoordinatorTest {
 
     assertEquals(1, ended.size());
     assertTrue(ended.get(0).error(), ended.get(0).error().startsWith("Server old:6000"));
+  }
+
+  private void check(int server) {
+    NODES.get(server).metadata.latest();
+    servers.get(server).checkAll();
+  }
+
+  /** Lets all servers check the runs, and returns when their commits are applied on server 0. */
+  private void checkAt(int second) {
+    seconds.set(second);
+    for (int server = 0; server < NODES.size(); server++) {
+      check(server);
+    }
+    for (TestNode node : NODES) {
+      // The writes of a server are committed in their order.
+      Blocking.await(node.metadata.commit(List.of(EntryCommands.remove(Keys.note(note)))));
+    }
+    NODES.get(0).metadata.latest();
+  }
+
+  /** Other tests leave runs behind. */
+  private List<Run> own(List<Run> runs) {
+    return runs.stream().filter(run -> run.noteId().equals(note)).collect(Collectors.toList());
+  }
+
+  private Run skip(long dueMillis) throws Exception {
+    RunCoordinator owner = servers.get(0);
+    int before = owner.history(note).size();
+    owner.skipped(note, dueMillis);
+    TestNodes.await("the record", () -> owner.history(note).size() > before);
+    return owner.history(note).get(0);
+  }
+
+  @Test
+  public void theTimeLimitCancelsAParagraphAndThenGivesItUp() throws Exception {
+    List<String> seen = new ArrayList<>();
+    Paragraphs hanging =
+        new Paragraphs(2) {
+          @Override
+          public Step execute(String id, RunControl control) {
+            super.execute(id, control);
+            for (int second : List.of(0, 7_199, 7_200, 7_210)) {
+              checkAt(second);
+              seen.add(control.cancelled() + " " + control.givesUp());
+            }
+            return new Step(Step.Kind.ABORTED, "");
+          }
+        };
+
+    Run run = run(hanging).orElseThrow();
+
+    assertEquals(List.of("false false", "false false", "true false", "true true"), seen);
+    assertEquals(Run.Outcome.FAILED, run.outcome());
+    assertTrue(run.error(), run.error().contains("120 min (" + RunLimits.TIMEOUT + ")"));
+    assertEquals(List.of("p0"), sent);
+  }
+
+  @Test
+  public void theTimeLimitHoldsOnAnOwnerThatHasJustStarted() throws Exception {
+    timeoutMillis = 100_000L;
+    abandon();
+    arrival = LocalRun.Arrival.ARRIVED;
+    check(1);
+    String age = RunEntries.AGE + own(servers.get(1).running()).get(0).id();
+    seconds.set(100);
+    check(1);
+    TestNodes.await("the age", () -> NODES.get(0).metadata.local().get(age).isPresent());
+    check(0);
+
+    servers.get(0).resume(note);
+
+    TestNodes.await("the end of the run", () -> !own(ended).isEmpty());
+    assertEquals(
+        "The run has exceeded its time limit of 100 s (runTimeoutSeconds).",
+        own(ended).get(0).error());
+    assertEquals(List.of("p0"), sent);
+    check(0);
+    TestNodes.await("the removal", () -> NODES.get(0).metadata.local().get(age).isEmpty());
+  }
+
+  @Test
+  public void aLongRunIsOverdueOnAllServersAndReportedByOne() throws Exception {
+    abandon();
+    checkAt(0);
+    checkAt(59);
+    assertEquals(List.of(), own(servers.get(0).late()));
+
+    checkAt(3_600);
+    TestNodes.await("the report", () -> !own(reported).isEmpty());
+    checkAt(4_000);
+
+    assertEquals(1, own(reported).size());
+    for (RunCoordinator server : servers) {
+      assertEquals(Run.Outcome.OVERDUE, own(server.late()).get(0).outcome());
+    }
+  }
+
+  @Test
+  public void aNoteWithoutALimitIsOverdueOnlyWhenItHoldsUpItsSchedule() throws Exception {
+    timeoutMillis = 0L;
+    skip(1_000);
+    abandon();
+    checkAt(0);
+    checkAt(10_000);
+    assertEquals(List.of(), own(servers.get(0).late()));
+
+    assertEquals("The note was still running", skip(2_000).error());
+    check(0);
+    assertTrue(own(servers.get(0).late()).get(0).error().contains("are skipped"));
+  }
+
+  @Test
+  public void aFiringWithoutASlotIsReportedAsWaiting() throws Exception {
+    TestNode node = NODES.get(0);
+    FiringEntry taken =
+        new FiringEntry(0, List.of(1_000L))
+            .setRunMillis(1_000)
+            .setRunner(node.servers.id())
+            .setRunnerSession(node.servers.requireSession())
+            .setBegun(false);
+    Command take = EntryCommands.set(Keys.firing(note), 0, EntryValue.firing(taken));
+    Blocking.await(node.metadata.commit(List.of(take)));
+    checkAt(0);
+    assertTrue(skip(2_000).error().contains("cron.runs.max"));
+    checkAt(29);
+    assertEquals(1, own(servers.get(1).waiting()).size());
+    assertEquals(List.of(), own(servers.get(1).late()));
+
+    checkAt(30);
+    TestNodes.await("the report", () -> !own(reported).isEmpty());
+    assertEquals(Run.Outcome.WAITING, own(reported).get(0).outcome());
+
+    RunCoordinator owner = servers.get(0);
+    Run started = owner.newRun(note, Run.Trigger.SCHEDULE, "ann").dueMillis(1_000).build();
+    owner.run(started, new Paragraphs(1));
+    check(1);
+    assertEquals(List.of(), own(servers.get(1).waiting()));
+  }
+
+  @Test
+  public void aSingleParagraphThatHoldsUpTwoFiringsMakesTheScheduleFail() throws Exception {
+    assertEquals(Run.Outcome.SKIPPED, skip(1_000).outcome());
+    assertEquals(Run.Outcome.MISSED, skip(2_000).outcome());
   }
 }

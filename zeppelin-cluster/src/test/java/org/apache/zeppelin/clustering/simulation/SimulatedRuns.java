@@ -87,7 +87,7 @@ final class SimulatedRuns implements LocalRuns {
 
     @Override
     public RunPlan plan() {
-      return new RunPlan(RunPromises.PARAGRAPHS, this::state, false, 0, "");
+      return new RunPlan(RunPromises.PARAGRAPHS, this::state, false, 0, null, "");
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
@@ -131,7 +132,9 @@ final class SimulatedServer {
             servers,
             new SimulatedRuns(zeppelin, openNotes.owners(), promises.runs),
             retries::submit,
-            Integer.MAX_VALUE);
+            Integer.MAX_VALUE,
+            new RunLimits(0, 0),
+            System::nanoTime);
     runs.addListener(promises.runs::ended);
     ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
     SharedFiles files = new SharedFiles(metadata, follower, listing, openNotes, store, timer);

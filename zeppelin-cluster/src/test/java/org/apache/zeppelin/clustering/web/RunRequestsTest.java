@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.junit.Test;
 
@@ -251,5 +252,18 @@ public class RunRequestsTest {
     String content = "{\"params\":{\"day\":\"<1>\",\"boxes\":[\"a\"]}}";
     assertEquals(200, call("ann", "POST runs/" + note("R1"), content).status());
     assertEquals(Map.of("day", "<1>", "boxes", List.of("a")), runs.lastParameters());
+  }
+
+  @Test
+  public void delayedRunsComeFirstWithTheirReasons() {
+    List.of("calm", "queued", "slow").forEach(id -> runs.schedule(note(id)));
+    expect(200, "ann", "POST runs/slow");
+    runs.delay(runs.running().get(0).toBuilder(), Run.Outcome.OVERDUE, "hangs");
+    runs.delay(runs.next("queued"), Run.Outcome.WAITING, "no slot");
+
+    assertEquals(List.of("slow", "queued", "calm"), listed("ann", ""));
+    assertTrue(body("ann", "GET runs/slow").get("overdue").toString().contains("hangs"));
+    assertTrue(body("ann", "GET runs/queued").get("waiting").toString().contains("no slot"));
+    assertEquals("running", body("ann", "GET runs/slow/r1").get("outcome").getAsString());
   }
 }

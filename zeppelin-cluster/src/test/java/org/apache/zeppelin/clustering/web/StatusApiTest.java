@@ -22,6 +22,8 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -48,6 +50,7 @@ public class StatusApiTest {
   private final AtomicBoolean loggedIn = new AtomicBoolean(true);
   private Permitted readers = (right, noteIds, names) -> List.of("n1");
 
+  private final FakeRuns runs = new FakeRuns();
   private final StatusApi api =
       new StatusApi(
           metadata,
@@ -55,6 +58,7 @@ public class StatusApiTest {
           (right, noteIds, names) -> readers.allowed(right, noteIds, names),
           id -> Optional.of("/team/" + id),
           Optional.empty(),
+          runs::late,
           timeline,
           notices,
           loggedIn::get,
@@ -234,5 +238,15 @@ public class StatusApiTest {
         api.answer("events", "after=1", asker, true).orElseThrow().getAsJsonArray().size());
     assertThrows(
         IllegalArgumentException.class, () -> api.answer("events", "after=x", asker, true));
+  }
+
+  @Test
+  public void lateRunsAreReportedWithoutTheirNotes() {
+    runs.delay(runs.next("hidden1"), Run.Outcome.OVERDUE, "hangs");
+    runs.delay(runs.next("hidden2"), Run.Outcome.WAITING, "no slot");
+    String health = status("bob", false).get("health").toString();
+    assertTrue(health, health.contains("1 run is overdue."));
+    assertTrue(health, health.contains("1 scheduled run cannot start."));
+    assertFalse(health, health.contains("All is well") || health.contains("hidden"));
   }
 }

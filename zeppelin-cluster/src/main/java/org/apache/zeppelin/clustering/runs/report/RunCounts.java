@@ -38,6 +38,11 @@ public final class RunCounts {
     return runs.running().size();
   }
 
+  /** The runs of the cluster that are overdue, or that wait too long. */
+  public long late(Outcome state) {
+    return runs.late().stream().filter(run -> run.outcome() == state).count();
+  }
+
   /**
    * The schedules of the cluster whose note has not succeeded since a scheduled run had this
    * outcome. Unlike {@link #ended}, this number survives the loss of a server.

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts ended runs as JSON to the URL of an administrator, on a thread of its own. Thread safe.
+ * Posts runs as JSON to the URL of an administrator, on a thread of its own. Thread safe.
  *
  * <p>The queue is in memory. A run can arrive twice if an answer is lost. The messages of the HTTP
  * client's exceptions can quote the URL, so they are not logged.
@@ -64,7 +64,7 @@ public final class Webhook implements AutoCloseable {
   }
 
   /** Queues a run if the settings select it. Neither blocks nor throws. */
-  public void ended(Run run) {
+  public void report(Run run) {
     if (!settings.selects(run)) {
       return;
     }
@@ -115,6 +115,10 @@ public final class Webhook implements AutoCloseable {
 
   private int post(Run run) throws IOException, InterruptedException {
     JsonObject json = RunJson.of(run, true);
+    if (!run.outcome().isEnd()) {
+      // Receivers drop a repeated id, but must get the end of this run too.
+      json.addProperty("id", run.id() + "-" + RunJson.word(run.outcome()));
+    }
     json.addProperty("cluster", cluster);
     Optional<String> path = paths.apply(run.noteId());
     path.ifPresent(known -> json.addProperty("path", known));

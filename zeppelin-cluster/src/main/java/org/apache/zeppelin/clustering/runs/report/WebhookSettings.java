@@ -40,6 +40,10 @@ public final class WebhookSettings {
 
   /** Returns whether the webhook reports this run. */
   public boolean selects(Run run) {
-    return outcomes.contains(run.outcome()) && triggers.contains(run.trigger());
+    // Such a run is overdue only if it holds up a schedule.
+    boolean blocks = run.outcome() == Run.Outcome.OVERDUE && !run.isUnattended();
+    return outcomes.contains(run.outcome())
+        && (triggers.contains(run.trigger())
+            || (blocks && triggers.contains(Run.Trigger.SCHEDULE)));
   }
 }

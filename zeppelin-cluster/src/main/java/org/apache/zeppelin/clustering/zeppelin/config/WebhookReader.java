@@ -40,7 +40,7 @@ final class WebhookReader {
         some(
             reader,
             PREFIX + "outcomes",
-            "failed,missed",
+            "failed,missed,overdue,waiting",
             EnumSet.complementOf(EnumSet.of(Outcome.RUNNING)));
     Set<Trigger> triggers =
         some(reader, PREFIX + "triggers", "schedule,rest,cluster", EnumSet.allOf(Trigger.class));

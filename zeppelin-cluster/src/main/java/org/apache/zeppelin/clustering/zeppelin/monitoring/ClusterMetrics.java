@@ -168,7 +168,7 @@ public final class ClusterMetrics {
 
   /** All counters exist from the start, because Prometheus sees no increase in a new series. */
   public void runs(RunCounts runs, LongSupplier webhookFailures) {
-    for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.RUNNING))) {
+    for (Outcome outcome : EnumSet.range(Outcome.SUCCEEDED, Outcome.MISSED)) {
       for (Trigger trigger : Trigger.values()) {
         counter(
             "runs",
@@ -187,6 +187,14 @@ public final class ClusterMetrics {
           () -> runs.failing(outcome),
           "outcome",
           RunJson.word(outcome));
+    }
+    for (Outcome state : List.of(Outcome.OVERDUE, Outcome.WAITING)) {
+      gauge(
+          "late.runs",
+          "Runs of the cluster that are overdue, or that wait too long for their turn",
+          () -> runs.late(state),
+          "state",
+          RunJson.word(state));
     }
     gauge("running.notes", "Runs of whole notes in the cluster that have not ended", runs::running);
     counter("webhook.failures", "Runs that the webhook has not delivered", webhookFailures);

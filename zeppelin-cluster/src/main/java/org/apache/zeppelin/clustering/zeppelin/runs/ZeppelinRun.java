@@ -25,8 +25,10 @@ import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.ParagraphState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.MonitorWait;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
@@ -90,6 +92,9 @@ final class ZeppelinRun implements LocalRun {
 
   private boolean begun;
 
+  /** True if the run ends without the result of its last paragraph. */
+  private volatile boolean gaveUp;
+
   ZeppelinRun(
       ZeppelinRuns runs,
       Note note,
@@ -139,10 +144,28 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public RunPlan plan() {
+  public RunPlan plan() throws IOException {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
-    return new RunPlan(paragraphIds, this::state, goesOn, restarts(), runs.text(setup));
+    return new RunPlan(
+        paragraphIds, this::state, goesOn, restarts(), timeoutMillis(), runs.text(setup));
+  }
+
+  /** Returns null if the note sets no time limit. */
+  Long timeoutMillis() throws IOException {
+    for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
+      String value = paragraph.getLocalProperties().get(RunLimits.NOTE_TIMEOUT);
+      if (value != null && value.matches("[0-9]{1,9}")) {
+        return TimeUnit.SECONDS.toMillis(Long.parseLong(value));
+      } else if (value != null) {
+        throw new IOException(
+            RunLimits.NOTE_TIMEOUT
+                + " in "
+                + paragraph.getId()
+                + " must be a whole number of seconds, or 0 for no limit");
+      }
+    }
+    return null;
   }
 
   private int restarts() {
@@ -471,6 +494,10 @@ final class ZeppelinRun implements LocalRun {
 
   @Override
   public void stopProcesses() {
+    if (gaveUp) {
+      // Zeppelin would first close the interpreters, which can wait for the paragraph.
+      runs.stopProcesses(note.getId(), setup.startTime);
+    }
     // Also for a run whose outcome another server has committed.
     note.setIsolatedMode(true);
     note.setStartTime(setup.startTime);
@@ -583,9 +610,23 @@ final class ZeppelinRun implements LocalRun {
 
     /** Until its paragraph has returned, an execution must be there to refuse that it is sent. */
     private synchronized void forgetIfLeft() {
-      if (returned && control.left()) {
+      if (returned && (gaveUp || control.left())) {
         runs.executions().remove(note.getId(), this);
       }
+    }
+
+    boolean isAwaited() {
+      return !gaveUp;
+    }
+
+    private Step giveUp() {
+      gaveUp = true;
+      if (QueuedRun.is(paragraph)) {
+        // Zeppelin drops a cancelled paragraph from its queue, so that it never returns.
+        runs.executions().remove(note.getId(), this);
+      }
+      forgetIfLeft();
+      return new Step(Step.Kind.ABORTED, "");
     }
 
     private Step await(Runnable start) {
@@ -603,7 +644,10 @@ final class ZeppelinRun implements LocalRun {
         }
         if (!aborted && control.cancelled()) {
           aborted = true;
-          cancel();
+          awaitCancel();
+        }
+        if (aborted && control.givesUp()) {
+          return giveUp();
         }
         pause();
       }
@@ -611,6 +655,18 @@ final class ZeppelinRun implements LocalRun {
       // Zeppelin holds this lock from the last status until it has saved the result.
       synchronized (paragraph) {
         return stoppedByUser ? step(paragraph).afterStop() : step(paragraph).withoutStop();
+      }
+    }
+
+    /** The call to the process can hang like the paragraph, and has no timeout. */
+    private void awaitCancel() {
+      Thread call = DaemonThreads.start("cluster-run-cancel", this::cancel);
+      try {
+        while (call.isAlive() && !control.givesUp() && !control.left()) {
+          call.join(CHECK_MILLIS);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
     }
 

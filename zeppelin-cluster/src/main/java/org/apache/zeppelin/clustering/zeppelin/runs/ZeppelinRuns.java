@@ -142,7 +142,9 @@ public final class ZeppelinRuns implements LocalRuns {
             services.servers(),
             this,
             services.retries()::submit,
-            services.settings().runsKept());
+            services.settings().runsKept(),
+            services.settings().runLimits(),
+            System::nanoTime);
   }
 
   public RunCoordinator coordinator() {
@@ -313,8 +315,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Records a firing that was skipped. Does not block. */
   public void skipped(String noteId, long dueMillis) {
-    coordinator.notStarted(
-        scheduled(noteId, dueMillis), Run.Outcome.SKIPPED, "The note was still running");
+    coordinator.skipped(noteId, dueMillis);
   }
 
   /** The start time in the names of the warm processes for the run that is due at that time. */
@@ -472,8 +473,10 @@ public final class ZeppelinRuns implements LocalRuns {
   public void returned(Paragraph paragraph) {
     Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
     if (execution.isPresent()) {
-      // This thread saves the result next. The next commit of the run can include that.
-      member.postponedSaves().allow(paragraph.getNote().getId());
+      if (execution.get().isAwaited()) {
+        // This thread saves the result next. The next commit of the run can include that.
+        member.postponedSaves().allow(paragraph.getNote().getId());
+      }
       execution.get().returned();
     }
   }

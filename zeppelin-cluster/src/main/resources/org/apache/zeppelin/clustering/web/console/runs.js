@@ -12,6 +12,8 @@ const COLUMNS = ['Note', 'Next run', 'Last runs', 'State', ''];
 const KINDS = {all: 'All', failed: 'Failed', running: 'Running', scheduled: 'Scheduled'};
 const OUTCOMES = {
   running: ['Running', 'run', 'info'],
+  overdue: ['Overdue', 'warning', 'warning'],
+  waiting: ['Waiting', 'warning', 'warning'],
   succeeded: ['Succeeded', 'ok', 'ok'],
   failed: ['Failed', 'error', 'error'],
   missed: ['Missed', 'warning', 'warning'],
@@ -44,10 +46,12 @@ function outcome(run) {
 
 const reason = run => run.error && h('p', {class: 'reason', title: run.error}, run.error);
 
+const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);
+
 function state(run) {
-  const running = run.outcome === 'running';
+  const running = run.outcome === 'running' || run.outcome === 'overdue';
   return h('div', {class: 'state'}, mark(run.outcome), h('div', null,
-    outcome(run), ' ', h('small', null, running ? ['for ', since(run.start)] : ago(run.end)),
+    outcome(run), ' ', h('small', null, run.end ? ago(run.end) : [run.outcome === 'overdue' ? 'running for ' : 'for ', since(run.start || run.due)]),
     running && h('progress', {max: run.paragraphs || 1, value: run.done, 'aria-label': 'Paragraphs that are done'}),
     reason(run)));
 }
@@ -64,7 +68,7 @@ const next = note => !note.cron ? h('small', null, 'No schedule') : [
   h('small', {class: 'cron'}, note.cron)];
 
 function history(note, {status, names}) {
-  const runs = [...note.running, ...note.history];
+  const runs = [...unfinished(note), ...note.history];
   const seconds = run => Math.max(0, run.end ? (Date.parse(run.end) - Date.parse(run.start)) / 1000 : age(run.start));
   return runs.length === 0 ? 'The note has no runs yet.' : table('history',
     ['Due', 'Start', 'Duration', 'Started by', ...status.admin ? ['Server'] : [], 'Outcome'],
@@ -144,7 +148,7 @@ export function runs(changed) {
 
   function noteRows(note, view) {
     const open = chosen.open === note.id;
-    const states = [...note.running, note.failure || note.running.length === 0 && note.last].filter(Boolean);
+    const states = [...unfinished(note), note.failure || unfinished(note).length === 0 && note.last].filter(Boolean);
     return [
       row(`runs ${note.id}`, null,
         head(h('div', {class: 'which'},

@@ -22,6 +22,7 @@ public final class FakeRuns implements Runs {
   private final Map<String, List<Run>> histories = new HashMap<>();
   private final List<Schedule> schedules = new ArrayList<>();
   private final List<Consumer<Run>> listeners = new ArrayList<>();
+  private final List<Run> late = new ArrayList<>();
   private int count;
   private Map<String, Object> lastParameters;
 
@@ -52,6 +53,10 @@ public final class FakeRuns implements Runs {
     listeners.forEach(listener -> listener.accept(run));
   }
 
+  public void delay(Run.Builder run, Run.Outcome state, String reason) {
+    late.add(run.outcome(state).error(reason).build());
+  }
+
   public void schedule(String noteId) {
     schedules.add(new Schedule(noteId, "0 0 2 * * ?", 7_200_000));
   }
@@ -59,6 +64,18 @@ public final class FakeRuns implements Runs {
   @Override
   public List<Run> running() {
     return List.copyOf(running);
+  }
+
+  @Override
+  public List<Run> waiting() {
+    List<Run> waiting = new ArrayList<>(late);
+    waiting.removeIf(run -> run.outcome() != Run.Outcome.WAITING);
+    return waiting;
+  }
+
+  @Override
+  public List<Run> late() {
+    return List.copyOf(late);
   }
 
   @Override

@@ -115,7 +115,7 @@ public class WebhookTest {
         new Webhook(
             new WebhookSettings(
                 url,
-                Set.of(Run.Outcome.FAILED),
+                Set.of(Run.Outcome.FAILED, Run.Outcome.OVERDUE),
                 Set.of(Run.Trigger.SCHEDULE),
                 timeoutMillis,
                 1,
@@ -123,7 +123,7 @@ public class WebhookTest {
                 QUEUE),
             "east",
             id -> Optional.of("/" + TEXT));
-    runs.addListener(webhook::ended);
+    runs.addListener(webhook::report);
   }
 
   private static String next(BlockingQueue<String> queue) throws InterruptedException {
@@ -236,5 +236,15 @@ public class WebhookTest {
     webhook.close();
     runs.end("A", Run.Outcome.FAILED);
     assertGivenUp("this server stops");
+  }
+
+  @Test
+  public void anOverdueRunAndItsEndArriveWithDifferentIds() throws Exception {
+    open(LONG_MILLIS);
+    Run.Builder run = runs.next("A");
+    webhook.report(run.outcome(Run.Outcome.OVERDUE).build());
+    assertEquals("r1-overdue", received().get("id").getAsString());
+    runs.end(run.outcome(Run.Outcome.FAILED));
+    assertEquals("r1", received().get("id").getAsString());
   }
 }

@@ -69,6 +69,9 @@ public class WebhookReaderTest {
     write("https://localhost/s3cret\n");
     assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.FAILED));
     assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.MISSED));
+    assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.WAITING));
+    assertTrue(selects(Run.Trigger.SCHEDULE, Run.Outcome.OVERDUE));
+    assertTrue("holds up a schedule", selects(Run.Trigger.BROWSER, Run.Outcome.OVERDUE));
     assertFalse(selects(Run.Trigger.SCHEDULE, Run.Outcome.SUCCEEDED));
     assertFalse(selects(Run.Trigger.BROWSER, Run.Outcome.FAILED));
     set("outcomes", "succeeded, skipped");
@@ -96,7 +99,7 @@ public class WebhookReaderTest {
     assertRefused("cannot be read");
     for (String outcomes : List.of("failed,lost", "running", ",")) {
       set("outcomes", outcomes);
-      assertRefused("cancelled,failed,missed,skipped,succeeded");
+      assertRefused("cancelled,failed,missed,overdue,skipped,succeeded,waiting");
     }
   }
 }

@@ -139,6 +139,13 @@ public class ClusterMetricsTest {
     assertValue(failing, 0);
   }
 
+  @Test
+  public void lateRunsAreCountedByTheirState() {
+    runs.delay(runs.next("A"), Outcome.WAITING, "no slot");
+    assertValue("zeppelin_cluster_late_runs{state=\"waiting\",}", 1);
+    assertValue("zeppelin_cluster_late_runs{state=\"overdue\",}", 0);
+  }
+
   /** Compares docs/monitoring.md, the alerts and the dashboard with the metrics. */
   @Test
   public void theMetricsAreDocumentedAndTheAlertsUseExistingOnes() throws IOException {

@@ -4,9 +4,12 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNull;
+import static org.junit.Assert.assertThrows;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.io.IOException;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -70,6 +73,20 @@ public class ZeppelinRunTest {
             "Interpreter python has started afresh, without its earlier variables. Its process"
                 + " ended at 2026-03-01 03:03:04 CET: it was restarted.");
     assertEquals("KeyError: salary", run(note, Run.Trigger.REST).recordedError(paragraph));
+  }
+
+  @Test
+  public void aParagraphSetsTheTimeLimitOfItsNote() throws IOException {
+    Note note = mock(Note.class);
+    Paragraph paragraph = new Paragraph("p", note, null);
+    when(note.getParagraphCount()).thenReturn(1);
+    when(note.getParagraph(0)).thenReturn(paragraph);
+    ZeppelinRun run = run(note, Run.Trigger.REST);
+    assertNull(run.timeoutMillis());
+    paragraph.setText("%sh(runTimeoutSeconds=90) date");
+    assertEquals(Long.valueOf(90_000), run.timeoutMillis());
+    paragraph.setText("%sh(runTimeoutSeconds=1h) date");
+    assertThrows(IOException.class, run::timeoutMillis);
   }
 
   private static Paragraph failed(Note note) {

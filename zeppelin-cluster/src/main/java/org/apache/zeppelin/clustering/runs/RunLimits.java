@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.runs;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Decides when a run is reported as late, and when it must end. Immutable. */
+public final class RunLimits {
+  /** The setting with the time limit of all runs. */
+  public static final String TIMEOUT = "zeppelin.cluster.runs.timeout.ms";
+
+  /** The setting with the time after which an unattended run is reported. */
+  public static final String OVERDUE = "zeppelin.cluster.runs.overdue.ms";
+
+  /** The local property of a paragraph that replaces both settings for its note. */
+  public static final String NOTE_TIMEOUT = "runTimeoutSeconds";
+
+  /** The start of a process alone makes a frequent schedule skip firings. */
+  private static final long OVERLAP_MILLIS = 30_000;
+
+  private final long timeoutMillis;
+  private final long overdueMillis;
+  private final String source;
+
+  /** For both times, 0 means never. */
+  public RunLimits(long timeoutMillis, long overdueMillis) {
+    this(timeoutMillis, overdueMillis, TIMEOUT);
+  }
+
+  private RunLimits(long timeoutMillis, long overdueMillis, String source) {
+    this.timeoutMillis = timeoutMillis;
+    this.overdueMillis = overdueMillis;
+    this.source = source;
+  }
+
+  /** The limits of the run with this plan. */
+  RunLimits of(RunPlan plan) {
+    return plan.timeoutMillis().map(own -> new RunLimits(own, 0, NOTE_TIMEOUT)).orElse(this);
+  }
+
+  boolean exceeded(long ageMillis) {
+    return timeoutMillis > 0 && ageMillis >= timeoutMillis;
+  }
+
+  /** The error of a run that has exceeded its limit. */
+  String error() {
+    return "The run has exceeded its time limit of " + time(timeoutMillis) + " (" + source + ").";
+  }
+
+  /**
+   * Returns why a running or waiting run is late, as a sentence; empty if it is not.
+   *
+   * @param skips whether the schedule has skipped a firing because of the run
+   */
+  Optional<String> lateness(Run run, long ageMillis, BooleanSupplier skips) {
+    if (ageMillis >= OVERLAP_MILLIS && skips.getAsBoolean()) {
+      return Optional.of("Scheduled runs are skipped until this run ends.");
+    }
+    return run.isUnattended() && overdueMillis > 0 && ageMillis >= overdueMillis
+        ? Optional.of("The run has not ended after " + time(overdueMillis) + " (" + OVERDUE + ").")
+        : Optional.empty();
+  }
+
+  /** Not rounded, so that users recognise their limit. */
+  private static String time(long millis) {
+    if (millis % 60_000 == 0) {
+      return Duration.ofMillis(millis).toMinutes() + " min";
+    }
+    return millis % 1_000 == 0 ? (millis / 1_000) + " s" : millis + " ms";
+  }
+}
