@@ -498,9 +498,9 @@
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.outcomes</name>
-    <value>failed,missed</value>
+    <value>failed,missed,overdue,waiting</value>
     <description>The webhook reports runs with these outcomes: succeeded, failed, cancelled,
-      skipped, missed.</description>
+      skipped, missed. With overdue and waiting, it also reports late runs before their end.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.triggers</name>
@@ -529,6 +529,20 @@
     <value>2000</value>
     <description>Maximum number of undelivered runs in the memory of a server. Further runs are not
       reported.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.timeout.ms</name>
+    <value>0</value>
+    <description>Time limit of a run of a whole note, in milliseconds. The run then fails, and its
+      paragraph is cancelled. 0: no limit. A note replaces it with the property runTimeoutSeconds of
+      a paragraph. Use the same value on all servers.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.runs.overdue.ms</name>
+    <value>3600000</value>
+    <description>An unattended run is reported as late when it has run, or has waited for its turn,
+      for this many milliseconds. It continues. 0: only runs that hold up their schedule are
+      reported. Use the same value on all servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.history.count</name>

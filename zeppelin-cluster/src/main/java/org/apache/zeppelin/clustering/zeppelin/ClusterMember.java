@@ -314,7 +314,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
         settings
             .webhook()
             .map(hook -> new Webhook(hook, settings.metadata().clusterName(), tree.local()::path));
-    webhook.ifPresent(hook -> runs().addListener(hook::ended));
+    webhook.ifPresent(hook -> runs().addListener(hook::report));
+    webhook.ifPresent(hook -> noteRuns().coordinator().addLateListener(hook::report));
 
     this.draining =
         new Draining(

@@ -158,6 +158,7 @@ final class Gateways implements AutoCloseable {
                     rights::allowed,
                     this::path,
                     services.storage(),
+                    () -> joined.present().map(member -> member.runs().late()).orElse(List.of()),
                     services.timeline(),
                     notices,
                     () -> logins().stillLoggedIn(),

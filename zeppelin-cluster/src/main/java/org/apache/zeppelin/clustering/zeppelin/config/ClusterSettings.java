@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.rpc.RpcClientSettings;
 import org.apache.zeppelin.clustering.rpc.RpcLimits;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.WebhookSettings;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
@@ -99,6 +100,7 @@ public final class ClusterSettings {
   private final int cronRuns;
   private final int importBytes;
   private final int runsKept;
+  private final RunLimits runLimits;
   private final int runParameterBytes;
   private final long drainWaitMillis;
   private final Optional<Path> drainFile;
@@ -186,6 +188,9 @@ public final class ClusterSettings {
     this.cronRuns = reader.whole("zeppelin.cluster.cron.runs.max", 10, 1);
     this.importBytes = reader.whole("zeppelin.cluster.import.max.bytes", 32 << 20, 1);
     this.runsKept = reader.whole("zeppelin.cluster.runs.history.count", 20, 1);
+    this.runLimits =
+        new RunLimits(
+            reader.number(RunLimits.TIMEOUT, 0, 0), reader.number(RunLimits.OVERDUE, 3_600_000, 0));
     this.runParameterBytes = reader.whole(RUN_PARAMETERS, 65_536, 0);
     this.drainWaitMillis = reader.number("zeppelin.cluster.drain.wait.ms", 600_000, 0);
     this.drainFile = reader.optional("zeppelin.cluster.drain.file").map(Path.of(home)::resolve);
@@ -465,6 +470,10 @@ public final class ClusterSettings {
   /** How many ended runs of each note are kept. */
   public int runsKept() {
     return runsKept;
+  }
+
+  public RunLimits runLimits() {
+    return runLimits;
   }
 
   /** A run with more bytes of parameters is not continued on another server. */
