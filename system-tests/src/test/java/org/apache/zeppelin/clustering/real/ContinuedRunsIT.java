@@ -332,6 +332,32 @@ public class ContinuedRunsIT {
         processes -> !processes.contains(setting + "-shared_process"));
   }
 
+  /** No cancel ends the write to a pipe. */
+  @Test
+  public void aTimeLimitHoldsAfterATakeoverForAParagraphThatIgnoresTheCancel() throws Exception {
+    Counted note = new Counted(2, "(runTimeoutSeconds=40)");
+    note.schedule();
+    note.awaitRunning();
+
+    cluster.script("pause", "2");
+    try {
+      note.awaitContinued();
+    } finally {
+      cluster.script("resume", "2");
+    }
+    ann.awaitOnline(SERVERS);
+
+    note.assertEnds("other position=1 outcome=FAILED");
+    String runs = ann.get(1, "/cluster/runs/" + note.id).toString();
+    assertTrue(runs, runs.contains("time limit of 40 s"));
+    awaitNoProcessOf(note, 1);
+    cluster.await(
+        "the end of the paragraph",
+        () -> note.paragraph(1, 2),
+        paragraph -> has(paragraph, "status", "ABORT") || has(paragraph, "status", "ERROR"));
+    assertEquals(List.of("1", "2"), note.ran());
+  }
+
   @Test
   public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
     Ways ways = new Ways(2, 3);

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -82,6 +83,8 @@ public class RunReportsIT {
             "zeppelin.notebook.cron.enable=true",
             "--set",
             "zeppelin.notebook.public=false",
+            "--set",
+            "zeppelin.cluster.cron.runs.max=1",
             "--set",
             "zeppelin.metric.enable.prometheus=true",
             "--set",
@@ -154,12 +157,19 @@ public class RunReportsIT {
     return sum;
   }
 
-  private static List<String> posted(String note) {
+  private static Stream<JsonObject> posts(String note, String outcome) {
     return POSTED.stream()
-        .filter(run -> text(run, "noteId").equals(note))
-        .map(run -> text(run, "id"))
-        .sorted()
-        .collect(Collectors.toList());
+        .filter(run -> text(run, "noteId").equals(note) && text(run, "outcome").equals(outcome));
+  }
+
+  private static JsonObject awaitPost(String note, String outcome) throws Exception {
+    return cluster
+        .await("the post " + outcome, () -> posts(note, outcome).findFirst(), Optional::isPresent)
+        .orElseThrow();
+  }
+
+  private static List<String> posted(String note) {
+    return posts(note, "failed").map(run -> text(run, "id")).sorted().collect(Collectors.toList());
   }
 
   @Test
@@ -189,11 +199,139 @@ public class RunReportsIT {
           return List.of(failed, posted(note), (double) failed.size(), counted);
         },
         all -> all.get(0).equals(all.get(1)) && all.get(2).equals(all.get(3)));
-    assertEquals("/night", text(POSTED.get(0), "path"));
-    assertEquals(failure.get("error"), POSTED.get(0).get("error"));
+    assertEquals("/night", text(awaitPost(note, "failed"), "path"));
+    assertEquals(failure.get("error"), awaitPost(note, "failed").get("error"));
     cluster.await("the schedule", () -> runsOf(note), runs -> runs.toString().contains(NEVER));
     assertEquals(SERVERS, metric("failing_schedules{outcome=\"failed\""), 0);
     assertFalse(cluster.log(1).contains("s3cret") || cluster.log(2).contains("s3cret"));
+  }
+
+  /** The open pages keep both notes on server 1, which has one slot. */
+  @Test
+  public void hangingAndWaitingSchedulesAreReportedWithTheirReasons() throws Exception {
+    Path gate = FOLDER.getRoot().toPath().resolve("gate");
+    String hanging = bob.note(1, "hanging", "%sample wait " + gate);
+    String queued = bob.note(1, "queued", "%sample echo hi");
+    try (Browser first = Browser.connect(bob, 1);
+        Browser second = Browser.connect(bob, 1)) {
+      first.open(hanging);
+      second.open(queued);
+      schedule(hanging, "0/2 * * * * ?");
+      cluster.await(
+          "the run", () -> runsOf(hanging).getAsJsonArray("running").size(), size -> size > 0);
+      schedule(queued, "0/2 * * * * ?");
+
+      assertContains(text(awaitPost(hanging, "overdue"), "text"), "Scheduled runs are skipped");
+      assertContains(text(awaitPost(queued, "waiting"), "text"), "cron.runs.max");
+      for (String state : List.of("overdue", "waiting")) {
+        cluster.await(state, () -> metric("late_runs{state=\"" + state), sum -> sum == SERVERS);
+      }
+      assertTrue(runsOf(hanging).has("overdue"));
+      assertTrue(runsOf(queued).has("waiting"));
+      assertContains(text(runsOf(queued).getAsJsonObject("last"), "error"), "had not started");
+      assertContains(health(), "1 run is overdue");
+      assertContains(health(), "1 scheduled run cannot start");
+      assertEquals(1, posts(hanging, "overdue").count());
+    } finally {
+      bob.delete(1, "/notebook/cron/" + hanging);
+      bob.delete(1, "/notebook/cron/" + queued);
+      Files.createFile(gate);
+    }
+    cluster.await(
+        "the end of the warnings",
+        RunReportsIT::health,
+        all -> !all.contains("overdue") && !all.contains("cannot start"));
+  }
+
+  private static String health() throws IOException, InterruptedException {
+    return eve.get(2, "/cluster/status").getAsJsonObject().get("health").toString();
+  }
+
+  private static void assertContains(String text, String part) {
+    assertTrue(text, text.contains(part));
+  }
+
+  /** No cancel ends the write to a pipe. */
+  @Test
+  public void limitsEndRunsButNoSharedProcess() throws Exception {
+    String pid = bob.run(1, "%sample pid").success();
+    String slow = bob.note(1, "limited", "%sample(runTimeoutSeconds=2) sleep 600000");
+    assertContains(text(runToItsEnd(slow), "error"), "time limit of 2 s");
+    String invalid = bob.note(1, "invalid", "%sample(runTimeoutSeconds=1h) echo hi");
+    assertContains(text(runToItsEnd(invalid), "error"), "must be a whole number");
+
+    Path pipe = FOLDER.getRoot().toPath().resolve("pipe");
+    assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+    String deaf = bob.note(1, "deaf");
+    String paragraph =
+        bob.paragraph(1, deaf, "%sample(runTimeoutSeconds=10) append " + pipe + " x");
+    assertContains(text(runToItsEnd(deaf), "error"), "restart its interpreter");
+    assertEquals("x\n", Files.readString(pipe));
+    cluster.await(
+        "the end of the paragraph",
+        () -> text(bob.paragraphOf(1, deaf, paragraph), "status"),
+        status -> !status.equals("RUNNING"));
+    Files.delete(pipe);
+    bob.run(1, deaf, paragraph).success();
+    assertEquals(pid, bob.run(1, "%sample pid").success());
+  }
+
+  @Test
+  public void parametersOfTheCommandApplyToOneRun() throws Exception {
+    String note = bob.note(1, "parameters");
+    String paragraph = bob.paragraph(1, note, "%sample echo word ${word=own}");
+    Path out = file("parameters-out", "");
+    List<String> command =
+        CommandLine.command("runs", note, "--start", "--wait", "--param", "word=given");
+    command.addAll(List.of("--url", cluster.url(2), "--timeout", "60"));
+    command.addAll(List.of("--login", file("parameters-login", "bob:autumn").toString()));
+    ProcessBuilder start = new ProcessBuilder(command).redirectErrorStream(true);
+    int status = start.redirectOutput(out.toFile()).start().waitFor();
+    assertEquals(Files.readString(out), 0, status);
+    assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
+
+    runToItsEnd(note);
+    assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word own");
+    Map<String, Object> large = Map.of("params", Map.of("word", "x".repeat(65_536)));
+    HttpResponse<String> refused = bob.call(2, "POST", RUNS + "/" + note, large);
+    assertEquals(refused.body(), 400, refused.statusCode());
+  }
+
+  @Test
+  public void errorAndChatLineHaveTheExceptionAsText() throws Exception {
+    String note = bob.note(1, "chat", "%sample echo loading\nthrow <!channel> & co");
+    assertContains(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");
+    String line = text(awaitPost(note, "failed"), "text");
+    assertTrue(line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co`"));
+  }
+
+  @Test
+  public void errorOfPythonIsTheLineOfItsException() throws Exception {
+    RealCluster ann = cluster.as(SERVERS, "ann", "spring");
+    assumeTrue(
+        "this Zeppelin has no Python", ann.get(1, "/interpreter").getAsJsonObject().has("python"));
+    String note = bob.note(1, "python", "%python\nprint('loading')\ndict()[1]");
+    assertEquals("KeyError: 1", text(runToItsEnd(note), "error"));
+  }
+
+  @Test
+  public void personalErrorsReachNeitherReadersNorTheWebhook() throws Exception {
+    String note = bob.note(1, "personal");
+    String paragraph = bob.paragraph(1, note, "%sample echo shared");
+    letEveRead(note);
+    try (Browser browser = Browser.open(bob, 1, note)) {
+      browser.say("UPDATE_PERSONALIZED_MODE", json("{id:'" + note + "',personalized:'true'}"));
+      cluster.await("personalized mode", () -> browser.heard("NOTE").size(), count -> count > 1);
+      RunStarts.runAll(
+          browser, note, List.of(Map.of("id", paragraph, "paragraph", "%sample throw salary")));
+      cluster.await("the failure", () -> runsOf(note), runs -> runs.has("failure"));
+    }
+    bob.paragraph(1, note, "%sample throw salary");
+    runToItsEnd(note);
+
+    String seen = eve.raw(2, RUNS + "/" + note) + awaitPost(note, "failed");
+    assertContains(seen, "not recorded in personalised mode");
+    assertFalse(seen, seen.contains("salary"));
   }
 
   @Test
