@@ -168,6 +168,18 @@ struct LoginEntry {
   9: optional list<string> roles
 }
 
+/** An API token. Key `token/<digest of the token>`; never changed. Needs format 6. */
+struct TokenEntry {
+  /** What its user has called it. */
+  1: required string name,
+  /** As in the login that created it. The realm is empty if no realm can look up the name. */
+  2: required list<LoginPrincipal> principals,
+  3: required i64 createdMillis,
+  4: required i64 expiresMillis,
+  /** Names the last recovery of the cluster before the creation; empty if there was none. */
+  5: required string recovery
+}
+
 /** Key `ticket/<user>`. No server writes it; each deletes what it finds. */
 struct TicketEntry {
   1: required string id,
@@ -393,6 +405,7 @@ union EntryValue {
   23: ProcessUsersEntry processUsers,
   24: ParagraphUsersEntry paragraphUsers,
   25: HomeEntry home,
+  27: TokenEntry token,
   30: ConfEntry conf
 }
 

@@ -17,7 +17,7 @@ package org.apache.zeppelin.clustering.metadata;
  *       the keys {@code path/}, {@code draft/} and {@code file/}</td></tr>
  *   <tr><td>5</td><td>3 and 4 together</td></tr>
  *   <tr><td>6</td><td>4 with types and keys for the records of warm, idle and ended
- *       processes; the fields for a silent process and its machine</td></tr>
+ *       processes; the fields for a silent process and its machine; API tokens</td></tr>
  *   <tr><td>7</td><td>5 and 6 together</td></tr>
  * </table>
  */

@@ -18,6 +18,7 @@ public final class Keys {
   public static final String CREDENTIAL_PREFIX = "credential/";
   public static final String LOGIN_PREFIX = "login/";
   public static final String TICKET_PREFIX = "ticket/";
+  public static final String TOKEN_PREFIX = "token/";
   public static final String FIRING_PREFIX = "firing/";
   public static final String SETTING_PREFIX = "setting/";
   public static final String REPOSITORY_PREFIX = "repository/";
@@ -62,6 +63,7 @@ public final class Keys {
           Map.entry(CREDENTIAL_PREFIX, EntryValue._Fields.CREDENTIAL),
           Map.entry(LOGIN_PREFIX, EntryValue._Fields.LOGIN),
           Map.entry(TICKET_PREFIX, EntryValue._Fields.TICKET),
+          Map.entry(TOKEN_PREFIX, EntryValue._Fields.TOKEN),
           Map.entry(FIRING_PREFIX, EntryValue._Fields.FIRING),
           Map.entry(SETTING_PREFIX, EntryValue._Fields.SETTING),
           Map.entry(REPOSITORY_PREFIX, EntryValue._Fields.REPOSITORY),
@@ -155,7 +157,7 @@ public final class Keys {
 
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
-    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX) || key.startsWith(HOME_PREFIX)) {
+    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX) || key.startsWith(HOME_PREFIX) || key.startsWith(TOKEN_PREFIX)) {
       return Format.RECORDS;
     }
     if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {
