@@ -705,6 +705,17 @@
       first.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.token.max.per.user</name>
+    <value>20</value>
+    <description>Maximum number of valid API tokens of one user. With 0, nobody can create one.
+      Existing tokens stay valid.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.token.max.days</name>
+    <value>365</value>
+    <description>Maximum lifetime of a new API token, in days.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.login.max.bytes</name>
     <value>65536</value>
     <description>Maximum size, in bytes, of a session with OpenID Connect, with its tokens and

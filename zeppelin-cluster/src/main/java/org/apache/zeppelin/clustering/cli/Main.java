@@ -33,6 +33,7 @@ import picocli.CommandLine.ScopeType;
       ProcessCommand.Move.class,
       ProcessCommand.Keep.class,
       NoticeCommand.class,
+      TokensCommand.class,
       BackupCommand.class,
       ImportCommand.class,
       ExportCommand.class,

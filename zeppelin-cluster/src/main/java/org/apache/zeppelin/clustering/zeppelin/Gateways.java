@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.web.Rights;
 import org.apache.zeppelin.clustering.web.RunRequests;
 import org.apache.zeppelin.clustering.web.StatusApi;
+import org.apache.zeppelin.clustering.web.TokenRequests;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
@@ -170,6 +171,7 @@ final class Gateways implements AutoCloseable {
                     rights::allowed,
                     this::path,
                     path -> joined.await().tree().local().noteAt(path)),
+                new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
                 new Rights(settings.adminRole()),
                 settings.securityWarning().orElse("")),
             clientSessions,

@@ -50,6 +50,7 @@ public class RunRequestsTest {
               this::permitted,
               id -> Optional.ofNullable(paths.get(id)),
               path -> paths.keySet().stream().filter(id -> paths.get(id).equals(path)).findFirst()),
+          null,
           new Rights("admin"),
           "");
 

@@ -183,7 +183,9 @@ public final class ClusterSettings {
             reader.whole("zeppelin.cluster.login.max.per.user", 1_000, 1),
             reader.whole("zeppelin.cluster.login.max.bytes", 65_536, 1_024),
             reader.whole("zeppelin.cluster.login.begun.writes.per.minute", 1_200, 10),
-            reader.whole("zeppelin.cluster.login.begun.max", 1_000, 1));
+            reader.whole("zeppelin.cluster.login.begun.max", 1_000, 1),
+            reader.whole("zeppelin.cluster.token.max.per.user", 20, 0),
+            reader.whole("zeppelin.cluster.token.max.days", 365, 1));
     this.cronWaitMillis = reader.number("zeppelin.cluster.cron.wait.ms", 2_000, 100);
     this.cronRuns = reader.whole("zeppelin.cluster.cron.runs.max", 10, 1);
     this.importBytes = reader.whole("zeppelin.cluster.import.max.bytes", 32 << 20, 1);
