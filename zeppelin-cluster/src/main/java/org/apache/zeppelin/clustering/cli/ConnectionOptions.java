@@ -36,7 +36,8 @@ final class ConnectionOptions {
       paramLabel = "FILE",
       defaultValue = "${env:ZEPPELIN_CLUSTER_LOGIN}",
       description =
-          "file with the line user:password, or with the cookie of an external login service as"
+          "file with the line user:password, with an API token, or with the cookie of an external"
+              + " login service as"
               + " Cookie: name=value. Only its owner may have access to it (default:"
               + " $ZEPPELIN_CLUSTER_LOGIN)")
   private Path login;

@@ -11,10 +11,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
  * How the client logs in to Zeppelin: with a name and a password, with a cookie that another login
- * service has issued, or not at all. Immutable.
+ * service has issued, with an API token, or not at all. Immutable.
  */
 public final class Login {
 
@@ -28,20 +29,22 @@ public final class Login {
   private final String user;
   private final String password;
   private final String cookie;
+  private final String token;
 
-  private Login(String user, String password, String cookie) {
+  private Login(String user, String password, String cookie, String token) {
     this.user = user;
     this.password = password;
     this.cookie = cookie;
+    this.token = token;
   }
 
   /** For a Zeppelin without logins. */
   public static Login none() {
-    return new Login("", "", "");
+    return new Login("", "", "", "");
   }
 
   /**
-   * Reads a file with the line {@code user:password}, or {@code Cookie: name=value}.
+   * Reads a file with the line {@code user:password}, an API token, or {@code Cookie: name=value}.
    *
    * @throws CommandException if the file is missing or has another format, or if other users can
    *     read it
@@ -68,18 +71,21 @@ public final class Login {
   }
 
   private static Login parse(Path file, String line) throws CommandException {
+    if (line.matches(TokenUser.PREFIX + "\\w+")) {
+      return new Login("", "", "", line);
+    }
     int colon = line.indexOf(':');
     if (colon <= 0 || line.lines().count() != 1) {
       throw new CommandException(
           ExitStatus.USAGE,
           "--login "
               + file
-              + ": the file must contain one line, user:password or Cookie: name=value");
+              + ": the file must contain one line, user:password, an API token or Cookie: name=value");
     }
     if (line.toLowerCase(Locale.ROOT).startsWith(COOKIE + " ")) {
-      return new Login("", "", line.substring(COOKIE.length()).strip());
+      return new Login("", "", line.substring(COOKIE.length()).strip(), "");
     }
-    return new Login(line.substring(0, colon), line.substring(colon + 1), "");
+    return new Login(line.substring(0, colon), line.substring(colon + 1), "", "");
   }
 
   /** Empty if the client does not log in with a password. */
@@ -94,5 +100,10 @@ public final class Login {
   /** The content of the HTTP header {@code Cookie}; empty if there is none. */
   String cookie() {
     return cookie;
+  }
+
+  /** The API token; empty if there is none. */
+  String token() {
+    return token;
   }
 }

@@ -37,11 +37,18 @@ final class Transport {
    * @param server URL of Zeppelin, without {@code /api}
    * @param path after {@code /api/}
    * @param body JSON, or empty
-   * @throws CommandException if the server rejects the password
+   * @throws CommandException if the server rejects the password or the token
    */
   HttpResponse<String> send(URI server, String method, String path, String body, Duration timeout)
       throws IOException, InterruptedException, CommandException {
     HttpResponse<String> response = http(server, method, path, body, timeout);
+    if (asksForLogin(response) && !login.token().isEmpty()) {
+      throw new CommandException(
+          ExitStatus.NOT_PERMITTED,
+          server
+              + " rejects the API token: it is unknown, revoked or expired, or its user lacks a"
+              + " role. Check the file of --login");
+    }
     if (asksForLogin(response) && !login.user().isEmpty()) {
       HttpResponse<String> attempt = logIn(server);
       return cannotCheck(attempt) ? attempt : http(server, method, path, body, timeout);
@@ -64,6 +71,9 @@ final class Transport {
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     if (!body.isEmpty()) {
       request.header("Content-Type", "application/json");
+    }
+    if (!login.token().isEmpty()) {
+      request.header("Authorization", "Bearer " + login.token());
     }
     if (!cookie.isEmpty()) {
       request.header("Cookie", cookie);

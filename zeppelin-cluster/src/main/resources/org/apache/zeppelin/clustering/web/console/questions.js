@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each action does, and to whom. Nothing is changed without one of these questions.
 import {h} from './dom.js';
-import {call, path} from './api.js';
+import {Refused, call, path} from './api.js';
 import {ROOT, name} from './bar.js';
 import {ask, choice} from './dialogs.js';
 import {followLog} from './log.js';
 import {scope} from './processes.js';
+import {action} from './table.js';
 import {count, list} from './words.js';
 
 const MOST_NAMES = 3;
@@ -33,6 +34,47 @@ function losses(process, notes) {
 function afterwards(voters, working) {
   const spare = working - (Math.floor(voters / 2) + 1);
   return spare < 0 ? `Then ${STOPS}` : spare === 0 ? `If another server fails then, ${STOPS}` : 'If another server fails then, work goes on.';
+}
+
+/** Lists the API tokens, and offers to create or revoke one. */
+function tokens() {
+  const present = h('div', {class: 'tokens', 'aria-live': 'polite'}, h('p', null, 'Loading the tokens.'));
+  let created;
+  const dialog = ask({
+    title: 'API tokens',
+    content: [
+      present,
+      h('label', null, 'Name of a new token',
+        h('input', {class: 'field', name: 'name', required: true, maxlength: 100, autofocus: true, autocomplete: 'off'})),
+      h('label', null, 'Days until it expires', h('input', {class: 'field', name: 'days', type: 'number', required: true, min: 1, value: 30})),
+      h('p', null, 'A program with this token can call the REST API as you.')],
+    yes: 'Create token', no: 'Close',
+    send: async form => created = (await call('POST', 'tokens', {name: form.get('name').trim(), days: form.get('days')})).body
+  }, () => ask({
+    title: 'Copy your token',
+    content: [
+      h('p', null, 'It cannot be shown again. Send it in the header ', h('code', null, 'Authorization: Bearer TOKEN'), '.'),
+      h('label', null, 'Token', h('textarea', {class: 'field', name: 'token', readonly: true}, created.token))]
+  }).querySelector('textarea').select());
+
+  function revoke(token) {
+    dialog.close();
+    ask({
+      title: `Revoke “${token.name}” of ${token.user}?`,
+      lines: ['Programs with this token lose their access.'],
+      yes: 'Revoke token', harm: true,
+      send: () => call('DELETE', path('tokens', token.id))
+    }, tokens);
+  }
+
+  const item = token => h('li', null,
+    h('b', null, token.name), ` of ${token.user}, `, h('code', null, token.id),
+    token.valid ? `, expires ${new Date(token.expires).toLocaleString()} ` : ', not valid any more ',
+    action('Revoke', () => revoke(token)));
+  call('GET', 'tokens')
+    .then(({body}) => body.length > 0 ? h('ul', null, body.map(item)) : h('p', null, 'There are no tokens.'))
+    .catch(error => h('p', {class: 'problem'}, error instanceof Refused ? error.message : 'The tokens cannot be listed. Reload the page.'))
+    .then(content => present.replaceChildren(content));
 }
 
 export function questions(status, names, refresh) {
@@ -131,6 +173,8 @@ export function questions(status, names, refresh) {
         send: form => call('POST', 'servers', {address: form.get('address').trim()})
       }, refresh);
     },
+
+    tokens,
 
     message: () => ask({
       title: 'Message to all users',
