@@ -56,6 +56,10 @@
                   <shadedPattern>jakarta.inject</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>javax.servlet</pattern>
+                  <shadedPattern>jakarta.servlet</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>javax.ws.rs</pattern>
                   <shadedPattern>jakarta.ws.rs</shadedPattern>
                 </relocation>

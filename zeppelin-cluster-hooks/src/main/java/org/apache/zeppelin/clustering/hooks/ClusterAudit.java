@@ -9,6 +9,12 @@ public interface ClusterAudit {
   /** Called while a web application of Zeppelin starts, after Shiro. */
   void applicationStarts();
 
+  /** Called for a request with a valid API token, before Shiro's rules for its URL apply. */
+  void tokenAccepted(TokenUser user);
+
+  /** Called for a request with an API token that is not valid. */
+  void tokenRefused();
+
   /**
    * Called when an HTTP request has passed Shiro. Not called for a forwarded call.
    *

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.ticket.TicketContainer;
@@ -33,4 +35,12 @@ public interface ClusterLogins {
 
   /** Returns the user's current roles, in a new set. */
   Set<String> roles(String user);
+
+  /**
+   * Checks an API token.
+   *
+   * @return empty if the token is not valid
+   * @throws IOException if there is no majority; the message is for the user
+   */
+  Optional<TokenUser> userOfToken(String token) throws IOException;
 }

@@ -78,6 +78,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (cluster != null) {
       cluster.rest().serve(new RestDispatcher(container.getApplicationHandler(), authentication));
       cluster.audit().applicationStarts();
+      new TokenFilter(cluster.logins(), cluster.audit()).addToShiro();
     }
   }
 

@@ -84,6 +84,8 @@ public final class AuditRule {
           logged("helium.change", "POST helium/**"),
           logged("storage.change", "PUT notebook-repositories"),
           logged("log.level", "POST admin|PUT log/level/*", "target=name", "level"),
+          logged("token.create", "POST cluster/tokens", "name", "days"),
+          logged("token.revoke", "DELETE cluster/tokens/{token}"),
           logged("log.read", "GET cluster/(servers|processes)/**/log"),
           logged("cluster.change", "POST cluster/import", "note=id", "path", "dryRun"),
           logged(

@@ -87,6 +87,23 @@ public final class CallAudit {
     }
   }
 
+  /** Called for a request with a valid API token, before it passes Shiro. */
+  public void tokenAccepted(String user, String tokenId) {
+    log.write(ofShiro("token.use", user).with("token", tokenId), Outcome.OK);
+    describe(path, user);
+  }
+
+  /** Writes the only line of the request. */
+  public void tokenRefused() {
+    log.write(ofShiro("token.use", null), Outcome.REFUSED);
+    line = null;
+  }
+
+  /** Called before the answer to the request that has created this API token. */
+  public void tokenCreated(String tokenId) {
+    line.with("token", tokenId);
+  }
+
   public void loggedOut(String user) {
     writeLogin(Outcome.OK);
     log.write(ofShiro("logout", user), Outcome.OK);

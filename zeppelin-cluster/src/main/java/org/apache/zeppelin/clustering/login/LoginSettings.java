@@ -13,6 +13,8 @@ public final class LoginSettings {
   final int maxBytes;
   final int begunWritesPerMinute;
   final int maxBegun;
+  final int maxTokens;
+  final int maxTokenDays;
 
   /**
    * @param staleMaxMillis how long a server may accept a login that ended on another server
@@ -24,6 +26,8 @@ public final class LoginSettings {
    * @param maxBytes maximum size of the sealed attributes of a session
    * @param begunWritesPerMinute how often this server may write a login that is not complete
    * @param maxBegun maximum number of such logins in the cluster
+   * @param maxTokens maximum number of API tokens per user
+   * @param maxTokenDays maximum lifetime of a new API token
    */
   public LoginSettings(
       long staleMaxMillis,
@@ -34,7 +38,9 @@ public final class LoginSettings {
       int maxPerUser,
       int maxBytes,
       int begunWritesPerMinute,
-      int maxBegun) {
+      int maxBegun,
+      int maxTokens,
+      int maxTokenDays) {
     this.staleMaxMillis = staleMaxMillis;
     this.touchIntervalMillis = touchIntervalMillis;
     this.clockDifferenceMillis = clockDifferenceMillis;
@@ -44,6 +50,8 @@ public final class LoginSettings {
     this.maxBytes = maxBytes;
     this.begunWritesPerMinute = begunWritesPerMinute;
     this.maxBegun = maxBegun;
+    this.maxTokens = maxTokens;
+    this.maxTokenDays = maxTokenDays;
   }
 
   public long rolesMaxAgeMillis() {

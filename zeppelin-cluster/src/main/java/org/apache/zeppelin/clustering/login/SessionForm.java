@@ -173,9 +173,20 @@ final class SessionForm {
 
   /** Zeppelin names the user in the same way. */
   private static String user(SimpleSession session) {
-    Object principal = principals(session).getPrimaryPrincipal();
+    return user(principals(session));
+  }
+
+  private static String user(PrincipalCollection principals) {
+    Object principal = principals.getPrimaryPrincipal();
     return String.valueOf(
         principal instanceof Principal ? ((Principal) principal).getName() : principal);
+  }
+
+  /** Principals that are objects become the user's name without a realm. */
+  static List<LoginPrincipal> asText(PrincipalCollection principals) {
+    return areText(principals.asList())
+        ? names(principals)
+        : List.of(new LoginPrincipal("", user(principals)));
   }
 
   private static List<LoginPrincipal> names(PrincipalCollection principals) {

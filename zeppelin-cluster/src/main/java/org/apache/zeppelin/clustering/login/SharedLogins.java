@@ -27,6 +27,7 @@ public final class SharedLogins {
   private final UserLogins users;
   private final SharedSessions sessions;
   private final Tickets tickets;
+  private final ApiTokens tokens;
   private final FormerLogins former;
   private final LongSupplier wallClockMillis;
   private volatile boolean shiroAsks;
@@ -60,6 +61,11 @@ public final class SharedLogins {
         new SharedSessions(
             entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
     this.tickets = new Tickets(entries, users, settings, wallClockMillis);
+    this.tokens = new ApiTokens(entries, users, settings, wallClockMillis, () -> shiroAsks);
+  }
+
+  public ApiTokens tokens() {
+    return tokens;
   }
 
   /**
@@ -145,10 +151,10 @@ public final class SharedLogins {
   }
 
   /**
-   * Ends all logins of the user on all servers.
+   * Ends all logins and API tokens of the user on all servers.
    *
-   * @return the number of logins
-   * @throws MetadataException if there is no majority; the logins end as soon as there is one
+   * @return their number
+   * @throws MetadataException if there is no majority; some of them may still be valid
    */
   public int end(String user) {
     return users.end(user);

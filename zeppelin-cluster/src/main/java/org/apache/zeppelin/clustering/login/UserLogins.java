@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages all logins of a user on all servers. They end together when the account is removed or an
- * administrator ends them. The number of logins per user is limited.
+ * administrator ends them, and so do the user's API tokens. The number of logins per user is
+ * limited.
  *
  * <p>Thread safe. Methods fail with {@link MetadataException} if there is no majority.
  */
@@ -86,10 +88,33 @@ final class UserLogins {
 
   /** Zeppelin's name of the user. */
   String userOf(LoginEntry login) {
-    return naming.apply(login.getPrincipals().get(0).getName());
+    return userOf(login.getPrincipals());
   }
 
-  /** Returns the login; empty if it has ended or its account was removed. */
+  String userOf(List<LoginPrincipal> principals) {
+    return naming.apply(principals.get(0).getName());
+  }
+
+  /** For a login or a token. */
+  private static List<LoginPrincipal> principals(Entry entry) {
+    return entry.getValue().isSetToken()
+        ? entry.getValue().getToken().getPrincipals()
+        : login(entry).getPrincipals();
+  }
+
+  private Stream<Entry> knownLoginsAndTokens() {
+    return Stream.of(Keys.LOGIN_PREFIX, Keys.TOKEN_PREFIX)
+        .flatMap(prefix -> entries.knownUnder(prefix).stream());
+  }
+
+  /** Returns the user's latest committed logins or tokens. */
+  List<Entry> latestOf(String user, String prefix) {
+    return entries.latestUnder(prefix).stream()
+        .filter(entry -> user.equals(userOf(principals(entry))))
+        .collect(Collectors.toList());
+  }
+
+  /** Returns the login or token; empty if it has ended or its account was removed. */
   Optional<Entry> read(String key) {
     return unlessRemoved(entries.read(key));
   }
@@ -117,7 +142,7 @@ final class UserLogins {
   }
 
   private boolean isRemoved(Entry entry) {
-    return login(entry).getPrincipals().stream()
+    return principals(entry).stream()
         .allMatch(principal -> isRemoved(accounts.apply(principal), entry.getEpoch()));
   }
 
@@ -139,14 +164,11 @@ final class UserLogins {
   }
 
   private void endRemoved() {
-    List<Entry> gone =
-        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-            .filter(this::isRemoved)
-            .collect(Collectors.toList());
+    List<Entry> gone = knownLoginsAndTokens().filter(this::isRemoved).collect(Collectors.toList());
     if (!gone.isEmpty()) {
       Set<String> users =
           gone.stream()
-              .map(entry -> userOf(login(entry)))
+              .map(entry -> userOf(principals(entry)))
               .collect(Collectors.toCollection(TreeSet::new));
       LOGGER.warn(
           "Logins ended: the Shiro configuration of this server has no account for the user"
@@ -164,22 +186,23 @@ final class UserLogins {
     return all;
   }
 
-  /** Ends all logins of the user on all servers. Returns their number. */
+  /** Ends all logins and tokens of the user on all servers. Returns their number. */
   int end(String user) {
     int ended = removeAllOf(user);
     if (ended > 0) {
       // A login of format 1 can have moved to its present key meanwhile. It moves only once.
       removeAllOf(user);
     }
-    LOGGER.info("Logins ended by an administrator user={} logins={}", user, ended);
-    return ended;
+    // After the logins, which could create further tokens until they have ended.
+    List<Entry> tokens = latestOf(user, Keys.TOKEN_PREFIX);
+    entries.removeAll(tokens);
+    LOGGER.info(
+        "Logins ended by an administrator user={} logins={} tokens={}", user, ended, tokens.size());
+    return ended + tokens.size();
   }
 
   private int removeAllOf(String user) {
-    List<Entry> his =
-        entries.latestUnder(Keys.LOGIN_PREFIX).stream()
-            .filter(entry -> user.equals(userOf(login(entry))))
-            .collect(Collectors.toList());
+    List<Entry> his = latestOf(user, Keys.LOGIN_PREFIX);
     entries.removeAll(withTickets(his, Set.of(user)));
     return his.size();
   }
@@ -279,12 +302,12 @@ final class UserLogins {
 
   /**
    * The name with which the user logged in, as realms have it. The given name if the user has no
-   * login.
+   * login and no token.
    */
   String spelled(String user) {
-    return entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-        .filter(entry -> user.equals(userOf(login(entry))))
-        .map(entry -> login(entry).getPrincipals().get(0).getName())
+    return knownLoginsAndTokens()
+        .filter(entry -> user.equals(userOf(principals(entry))))
+        .map(entry -> principals(entry).get(0).getName())
         .findFirst()
         .orElse(user);
   }

@@ -26,6 +26,7 @@ public final class RestAnswers {
   private final LogRequests logs;
   private final StatusApi status;
   private final RunRequests runs;
+  private final TokenRequests tokens;
   private final Rights rights;
   private final String warning;
   private final ConsoleFiles console = new ConsoleFiles();
@@ -40,6 +41,7 @@ public final class RestAnswers {
       LogRequests logs,
       StatusApi status,
       RunRequests runs,
+      TokenRequests tokens,
       Rights rights,
       String warning) {
     this.api = api;
@@ -47,6 +49,7 @@ public final class RestAnswers {
     this.logs = logs;
     this.status = status;
     this.runs = runs;
+    this.tokens = tokens;
     this.rights = rights;
     this.warning = warning;
   }
@@ -78,6 +81,9 @@ public final class RestAnswers {
     }
     if (RunRequests.concerns(path)) {
       return runs(method, path, query, content, asker);
+    }
+    if (TokenRequests.concerns(path)) {
+      return tokens(method, path, content, asker);
     }
     switch (method) {
       case "GET":
@@ -140,6 +146,16 @@ public final class RestAnswers {
           Words.printable(path),
           Words.printable(e.toString()));
       return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
+    }
+  }
+
+  private Answer tokens(String method, String path, byte[] content, Asker asker) {
+    try {
+      return answer(tokens.answer(method, path, content, asker, rights.administers(asker)));
+    } catch (IllegalArgumentException e) {
+      return answer(400, "BAD_REQUEST", e.getMessage(), null);
+    } catch (MetadataException e) {
+      return answer(Outcome.failed(e.getMessage()));
     }
   }
 

@@ -40,6 +40,7 @@ public final class Rights {
     // For runs, the permissions of each note decide.
     if (method.equals("GET") && FOR_USERS.contains(path)
         || RunRequests.concerns(path)
+        || TokenRequests.concerns(path)
         || ProcessActions.isKeep(method, path)
         || administers(asker)) {
       return Optional.empty();

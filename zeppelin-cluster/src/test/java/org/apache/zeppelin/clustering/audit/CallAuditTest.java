@@ -180,4 +180,24 @@ public class CallAuditTest {
     assertLines(
         "bob login ok DELETE credential", "bob credential.remove refused DELETE credential 401");
   }
+
+  @Test
+  public void theIdOfATokenConnectsItsLines() throws IOException {
+    CallAudit creation = passed("POST", "cluster/tokens", "{'name':'ci','days':7}");
+    creation.tokenCreated("T");
+    creation.answered(200, false);
+    CallAudit use = begin("GET", "admin");
+    use.tokenAccepted("ann", "T");
+    use.answered(401, false);
+    passed("DELETE", "cluster/tokens/T", "").answered(200, false);
+    CallAudit late = begin("GET", "admin");
+    late.tokenRefused();
+    late.answered(401, false);
+    assertLines(
+        "ann token.create ok POST cluster/tokens ci 7 T 200",
+        "ann token.use ok GET admin T",
+        "ann request refused GET admin 401",
+        "ann token.revoke ok DELETE cluster/tokens/T T 200",
+        "token.use refused GET admin");
+  }
 }

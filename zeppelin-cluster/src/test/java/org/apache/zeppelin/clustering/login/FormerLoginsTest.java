@@ -34,7 +34,7 @@ public class FormerLoginsTest {
       new SharedLogins(
           metadata,
           (key, commands) -> metadata.commit(commands),
-          new LoginSettings(0, 60_000, 300_000, 4_000, 0, 40, 65_536, 1_000, 1_000),
+          new LoginSettings(0, 60_000, 300_000, 4_000, 0, 40, 65_536, 1_000, 1_000, 1, 1),
           name -> name,
           principal -> Account.PRESENT,
           System::nanoTime,

@@ -13,7 +13,7 @@ public class IdleTimeTest {
   private static final long TOUCH = 60_000;
   private static final long CLOCKS = 300_000;
   private static final LoginSettings SETTINGS =
-      new LoginSettings(1_000, TOUCH, CLOCKS, 1_000, 0, 1, 1, 1, 1);
+      new LoginSettings(1_000, TOUCH, CLOCKS, 1_000, 0, 1, 1, 1, 1, 1, 1);
 
   @Test
   public void aSessionInUseTimesOutOnNoServer() {

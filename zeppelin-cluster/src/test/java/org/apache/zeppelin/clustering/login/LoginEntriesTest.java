@@ -26,7 +26,7 @@ public class LoginEntriesTest {
       new LoginEntries(
           metadata,
           mock(RetryingWriter.class),
-          new LoginSettings(0, 0, 0, WAIT_MILLIS, 0, 1, 1, 1, 1),
+          new LoginSettings(0, 0, 0, WAIT_MILLIS, 0, 1, 1, 1, 1, 1, 1),
           System::nanoTime);
 
   /** Otherwise the pages of some hundred users occupy all threads of the web server. */

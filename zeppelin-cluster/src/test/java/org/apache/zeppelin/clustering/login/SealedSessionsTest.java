@@ -133,7 +133,7 @@ public class SealedSessionsTest extends LoginServers {
   @Test
   public void theFirstFormatIsReportedAsTheCause() {
     SealedSessions sealed =
-        new SealedSessions(new LoginSettings(0, 0, 0, 0, 0, 1, MAX_BYTES, 1, 1), () -> 0);
+        new SealedSessions(new LoginSettings(0, 0, 0, 0, 0, 1, MAX_BYTES, 1, 1, 1, 1), () -> 0);
     SimpleSession session = read(0, begin(0));
     assertEquals(Optional.empty(), sealed.entry(session, true, new HashMap<>()));
     assertEquals(Set.of(FirstFormat.OBSTACLE), sealed.reported());

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.audit.CallAudit;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -113,6 +114,21 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
               }
               return (CallAudit) request.getAttribute(CALL);
             });
+  }
+
+  @Override
+  public void tokenAccepted(TokenUser user) {
+    call(user::name).ifPresent(call -> call.tokenAccepted(user.name(), user.tokenId()));
+  }
+
+  @Override
+  public void tokenRefused() {
+    call(() -> null).ifPresent(CallAudit::tokenRefused);
+  }
+
+  /** Adds the id of a new API token to the line of the calling thread's request. */
+  public void tokenCreated(String tokenId) {
+    call(() -> null).ifPresent(call -> call.tokenCreated(tokenId));
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.login;
 
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +17,9 @@ import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.ApiTokens;
 import org.apache.zeppelin.clustering.login.CallbackRequest;
 import org.apache.zeppelin.clustering.login.ExpiringCache;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
@@ -218,6 +221,10 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
    */
   @Override
   public TicketContainer.Entry ticket(String user, Set<String> roles) {
+    if (ApiTokens.isTokenRequest()) {
+      // The ticket would outlive the token.
+      throw new IllegalStateException("An API token cannot get a ticket");
+    }
     given.set(logins.obtainTicket(user, roles, session()));
     return TicketEntries.entry(placeholder, user, new HashSet<>(roles));
   }
@@ -254,7 +261,20 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     logins.removeTicket(user, session());
   }
 
-  /** Ends all logins of the user on all servers, and returns their number. */
+  public ApiTokens tokens() {
+    return logins.tokens();
+  }
+
+  @Override
+  public Optional<TokenUser> userOfToken(String token) throws IOException {
+    try {
+      return logins.tokens().userOf(token);
+    } catch (MetadataException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Ends all logins and API tokens of the user on all servers, and returns their number. */
   public int end(String user) {
     return logins.end(user);
   }

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.login;
+
+import com.google.common.io.BaseEncoding;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.shiro.session.InvalidSessionException;
+import org.apache.shiro.session.Session;
+import org.apache.shiro.subject.PrincipalCollection;
+import org.apache.shiro.subject.SimplePrincipalCollection;
+import org.apache.shiro.subject.Subject;
+import org.apache.shiro.util.ThreadContext;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.words.Words;
+
+/**
+ * Creates, checks and revokes the secrets with which programs call the REST API. The metadata has
+ * only their digests. Thread safe. Fails with {@link MetadataException} if there is no majority.
+ */
+public final class ApiTokens {
+
+  private static final int DEFAULT_DAYS = 30;
+  private static final int MAX_NAME_CHARS = 100;
+  private static final int SECRET_BYTES = 32;
+  private static final int ID_CHARS = 16;
+  private static final BaseEncoding HEX = BaseEncoding.base16().lowerCase();
+  private static final String LOGIN_ENDED = "your login has ended. Log in again";
+
+  private final LoginEntries entries;
+  private final UserLogins users;
+  private final LoginSettings settings;
+  private final LongSupplier wallClockMillis;
+  private final BooleanSupplier sessionsAreShared;
+  private final SecureRandom random = new SecureRandom();
+
+  /** The present state forbids a new token. The message is for the user. */
+  public static final class RefusedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private RefusedException(String reason) {
+      super("Cannot create the token: " + reason);
+    }
+  }
+
+  /** A new token with its secret, which no server keeps. */
+  public static final class Created {
+    public final ApiToken token;
+    public final String secret;
+
+    private Created(ApiToken token, String secret) {
+      this.token = token;
+      this.secret = secret;
+    }
+  }
+
+  ApiTokens(
+      LoginEntries entries,
+      UserLogins users,
+      LoginSettings settings,
+      LongSupplier wallClockMillis,
+      BooleanSupplier sessionsAreShared) {
+    this.entries = entries;
+    this.users = users;
+    this.settings = settings;
+    this.wallClockMillis = wallClockMillis;
+    this.sessionsAreShared = sessionsAreShared;
+  }
+
+  /** True if a token has authenticated the request of the calling thread. */
+  public static boolean isTokenRequest() {
+    return ThreadContext.getSubject() instanceof TokenUser.Restricted;
+  }
+
+  /**
+   * Creates a token for the user of the calling thread, who must have logged in without a token.
+   * Deletes the user's tokens that are not valid any more.
+   *
+   * @param days the lifetime; empty for the default
+   * @throws IllegalArgumentException if an argument is invalid, with a message for the user
+   */
+  public Created create(String name, OptionalInt days) throws RefusedException {
+    Subject subject = ThreadContext.getSubject();
+    try {
+      Optional<String> loginKey =
+          Optional.ofNullable(subject.getSession(false))
+              .filter(session -> sessionsAreShared.getAsBoolean())
+              .map(Session::getId)
+              .map(id -> Tickets.keyOfSession(id.toString()));
+      return create(subject.getPrincipals(), loginKey, name, days);
+    } catch (InvalidSessionException e) {
+      throw new RefusedException(LOGIN_ENDED);
+    }
+  }
+
+  Created create(PrincipalCollection who, Optional<String> loginKey, String name, OptionalInt days)
+      throws RefusedException {
+    int lifetime = days.orElse(Math.min(DEFAULT_DAYS, settings.maxTokenDays));
+    check(name, lifetime);
+    List<LoginPrincipal> principals = SessionForm.asText(who);
+    String user = users.userOf(principals);
+    List<Entry> present = users.latestOf(user, Keys.TOKEN_PREFIX);
+    if (entries.knownState().format().number() < Format.RECORDS) {
+      throw new RefusedException(FirstFormat.OBSTACLE);
+    }
+    requireRoom(present);
+    entries.removeAll(
+        present.stream().filter(entry -> !isValid(entry)).collect(Collectors.toList()));
+
+    byte[] bytes = new byte[SECRET_BYTES];
+    random.nextBytes(bytes);
+    String secret = TokenUser.PREFIX + HEX.encode(bytes);
+    String key = key(secret);
+    long now = wallClockMillis.getAsLong();
+    TokenEntry token =
+        new TokenEntry(name, principals, now, now + TimeUnit.DAYS.toMillis(lifetime), recovery());
+    if (!entries.compareAndSet(key, 0, EntryValue.token(token))) {
+      throw new RefusedException("it has the digest of an existing one. Try again");
+    }
+    try {
+      confirm(key, user, loginKey);
+    } catch (RefusedException e) {
+      entries.remove(key, value -> true);
+      throw e;
+    }
+    return new Created(new ApiToken(id(key), user, token, true), secret);
+  }
+
+  private void check(String name, int days) {
+    if (name.isBlank() || name.length() > MAX_NAME_CHARS || !Words.printable(name).equals(name)) {
+      throw new IllegalArgumentException(
+          "name must have 1 to " + MAX_NAME_CHARS + " characters, and no control characters");
+    }
+    if (days < 1 || days > settings.maxTokenDays) {
+      throw new IllegalArgumentException(
+          "days must be from 1 to " + settings.maxTokenDays + " (zeppelin.cluster.token.max.days)");
+    }
+  }
+
+  /**
+   * Checks a committed token against concurrent changes. A lock-out ends the logins before it lists
+   * the tokens. So either it finds this token, or this method does not find the login.
+   */
+  private void confirm(String key, String user, Optional<String> loginKey) throws RefusedException {
+    if (loginKey.isPresent() && entries.latest(loginKey.get()).isEmpty()) {
+      throw new RefusedException(LOGIN_ENDED);
+    }
+    requireRoom(
+        users.latestOf(user, Keys.TOKEN_PREFIX).stream()
+            .filter(entry -> !entry.getKey().equals(key))
+            .collect(Collectors.toList()));
+  }
+
+  private void requireRoom(List<Entry> others) throws RefusedException {
+    if (others.stream().filter(this::isValid).count() >= settings.maxTokens) {
+      throw new RefusedException(
+          "a user can have "
+              + Words.count(settings.maxTokens, "token")
+              + " (zeppelin.cluster.token.max.per.user). Revoke one, or ask an administrator");
+    }
+  }
+
+  /** Returns empty if the token is not valid. Commits nothing, unless an account was removed. */
+  public Optional<TokenUser> userOf(String secret) {
+    // Removed accounts must count from the first request of this server on.
+    users.configured();
+    return users.read(key(secret)).filter(this::isValid).map(this::user);
+  }
+
+  private TokenUser user(Entry entry) {
+    List<LoginPrincipal> names = entry.getValue().getToken().getPrincipals();
+    SimplePrincipalCollection principals = new SimplePrincipalCollection();
+    names.forEach(principal -> principals.add(principal.getName(), principal.getRealm()));
+    String user = users.userOf(names);
+    return new TokenUser(
+        id(entry.getKey()),
+        user,
+        principals,
+        names.get(0).getRealm().isEmpty() ? Optional.of(users.keptRoles(user)) : Optional.empty());
+  }
+
+  /** Returns the tokens of the selected users, the oldest first. */
+  public List<ApiToken> list(Predicate<String> ofUser) {
+    return entries.latestUnder(Keys.TOKEN_PREFIX).stream()
+        .sorted(Comparator.comparingLong(Entry::getEpoch))
+        .map(this::shown)
+        .filter(token -> ofUser.test(token.user))
+        .collect(Collectors.toList());
+  }
+
+  /** Returns false if none of the selected users has a token with this id. */
+  public boolean revoke(String id, Predicate<String> ofUser) {
+    List<Entry> found =
+        entries.latestUnder(Keys.TOKEN_PREFIX).stream()
+            .filter(entry -> id(entry.getKey()).equals(id) && ofUser.test(shown(entry).user))
+            .collect(Collectors.toList());
+    entries.removeAll(found);
+    return !found.isEmpty();
+  }
+
+  private ApiToken shown(Entry entry) {
+    TokenEntry token = entry.getValue().getToken();
+    return new ApiToken(
+        id(entry.getKey()), users.userOf(token.getPrincipals()), token, isValid(entry));
+  }
+
+  /** A recovery ends all tokens, because the survivor may have missed a revocation. */
+  private boolean isValid(Entry entry) {
+    TokenEntry token = entry.getValue().getToken();
+    return wallClockMillis.getAsLong() < token.getExpiresMillis()
+        && token.getRecovery().equals(recovery());
+  }
+
+  private String recovery() {
+    return RecoveryMark.suffix(entries.knownState());
+  }
+
+  private static String key(String secret) {
+    return Keys.TOKEN_PREFIX + HEX.encode(KeyDigest.sha256(secret));
+  }
+
+  private static String id(String key) {
+    return key.substring(Keys.TOKEN_PREFIX.length(), Keys.TOKEN_PREFIX.length() + ID_CHARS);
+  }
+}

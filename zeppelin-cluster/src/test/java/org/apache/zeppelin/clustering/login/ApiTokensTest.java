@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.login;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import java.security.Principal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.shiro.subject.SimplePrincipalCollection;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
+import org.apache.zeppelin.clustering.login.ApiTokens.Created;
+import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
+import org.junit.Test;
+
+/** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
+public class ApiTokensTest {
+
+  private static final String LOGIN = Keys.login("of-ann");
+
+  private final MemoryLog log = new MemoryLog();
+  private final Map<String, Account> accounts = new HashMap<>();
+  private final AtomicLong nanos = new AtomicLong();
+  private final SharedLogins first = server();
+  private final SharedLogins second = server();
+  private long now = 1_000;
+
+  /** Runs once, when a server reads its wall clock. */
+  private Runnable meanwhile = () -> {};
+
+  private SharedLogins server() {
+    Metadata metadata = log.server(true);
+    return new SharedLogins(
+        metadata,
+        (key, commands) -> metadata.commit(commands),
+        new LoginSettings(0, 60_000, 0, 4_000, 0, 9, 1, 1, 1, 2, 40),
+        name -> name.toLowerCase(Locale.ROOT),
+        principal -> accounts.getOrDefault(principal.getName(), Account.PRESENT),
+        nanos::incrementAndGet,
+        this::wallClock,
+        () -> false,
+        () -> false);
+  }
+
+  private long wallClock() {
+    Runnable step = meanwhile;
+    meanwhile = () -> {};
+    step.run();
+    return now;
+  }
+
+  private void raise(int format) {
+    log.commit(List.of(Command.raiseFormat(new RaiseFormatCommand(format, "test"))));
+  }
+
+  private void logIn(String role) {
+    LoginEntry login = new LoginEntry(0, 0, -1, List.of(new LoginPrincipal("", "ann")), Map.of());
+    log.commit(
+        List.of(EntryCommands.set(LOGIN, 0, EntryValue.login(login.setRoles(List.of(role))))));
+  }
+
+  private Created create(Object user, String loginKey, String name, OptionalInt days)
+      throws RefusedException {
+    return first
+        .tokens()
+        .create(
+            new SimplePrincipalCollection(user, "ini"), Optional.ofNullable(loginKey), name, days);
+  }
+
+  private Created create(Object user) {
+    try {
+      return create(user, null, "ci", OptionalInt.empty());
+    } catch (RefusedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void assertRefused(String loginKey, String reason) {
+    String message =
+        assertThrows(RefusedException.class, () -> create("ann", loginKey, "ci", OptionalInt.of(1)))
+            .getMessage();
+    assertTrue(message, message.contains(reason));
+  }
+
+  private boolean works(Created created) {
+    return second.tokens().userOf(created.secret).isPresent();
+  }
+
+  private int stored() {
+    return log.state().list(Keys.TOKEN_PREFIX).size();
+  }
+
+  @Test
+  public void anotherServerAcceptsATokenByItsDigestWithoutACommit() {
+    raise(Format.RECORDS);
+    Created created = create("Ann");
+    long index = log.state().index();
+    TokenUser user = second.tokens().userOf(created.secret).orElseThrow();
+    assertEquals("ann", user.name());
+    assertEquals(new SimplePrincipalCollection("Ann", "ini"), user.principals());
+    assertEquals(Optional.empty(), user.roles());
+    assertEquals("the owner of a note looks up this name", "Ann", second.spelled("ann"));
+    assertEquals(index, log.state().index());
+    String random = created.secret.substring(TokenUser.PREFIX.length());
+    assertFalse(log.state().list(Keys.TOKEN_PREFIX).toString().contains(random));
+    assertEquals(Optional.empty(), second.tokens().userOf(created.secret + "0"));
+  }
+
+  @Test
+  public void anExpiredTokenIsListedUntilItsUserCreatesAnother() {
+    raise(Format.RECORDS);
+    Created created = create("ann");
+    create("ann");
+    assertRefused(null, "zeppelin.cluster.token.max.per.user");
+    now += TimeUnit.DAYS.toMillis(30) - 1;
+    assertTrue(works(created));
+    now++;
+    assertFalse(works(created));
+    assertFalse(second.tokens().list("ann"::equals).get(0).valid);
+    assertTrue(works(create("ann")));
+    assertEquals(1, stored());
+  }
+
+  @Test
+  public void concurrentCreationsKeepTheLimit() {
+    raise(Format.RECORDS);
+    meanwhile =
+        () -> {
+          create("ann");
+          create("ann");
+        };
+    assertRefused(null, "2 tokens");
+    assertEquals(2, stored());
+    assertTrue(works(create("bob")));
+  }
+
+  @Test
+  public void revocationsAndLockOutsEndOnlyTheirTokens() {
+    raise(Format.RECORDS);
+    Created one = create("ann");
+    Created two = create("Ann");
+    Created other = create("bob");
+    assertFalse(first.tokens().revoke(one.token.id, "bob"::equals));
+    assertTrue(works(one));
+    assertTrue(first.tokens().revoke(one.token.id, "ann"::equals));
+    assertFalse(works(one));
+    assertTrue(works(two));
+    assertEquals(1, first.end("ann"));
+    assertFalse(works(two));
+    assertTrue(works(other));
+  }
+
+  @Test
+  public void aLockOutDuringTheCreationLeavesNoToken() throws RefusedException {
+    raise(Format.RECORDS);
+    logIn("admin");
+    meanwhile = () -> second.end("ann");
+    assertRefused(LOGIN, "your login has ended");
+    assertEquals(0, stored());
+    logIn("admin");
+    assertTrue(works(create("ann", LOGIN, "ci", OptionalInt.of(40))));
+  }
+
+  @Test
+  public void aNewAccountWithTheNameOfARemovedOneInheritsNoToken() {
+    raise(Format.RECORDS);
+    Created ann = create("ann");
+    Created bob = create("bob");
+    accounts.put("ann", Account.ABSENT_AT_START);
+    assertFalse(works(ann));
+    assertTrue(works(bob));
+    accounts.put("bob", Account.ABSENT);
+    assertFalse(works(bob));
+    accounts.clear();
+    assertFalse(works(ann) || works(bob));
+  }
+
+  @Test
+  public void rolesFromAProviderAreThoseOfThePresentLogins() {
+    raise(Format.RECORDS);
+    logIn("admin");
+    Principal ann = () -> "ann";
+    String secret = create(ann).secret;
+    log.commit(List.of(EntryCommands.remove(LOGIN)));
+    assertEquals(Optional.of(Set.of()), second.tokens().userOf(secret).orElseThrow().roles());
+    logIn("guest");
+    assertEquals(
+        Optional.of(Set.of("guest")), second.tokens().userOf(secret).orElseThrow().roles());
+  }
+
+  @Test
+  public void aRecoveryEndsEarlierTokens() {
+    raise(Format.RECORDS);
+    Created earlier = create("ann");
+    log.commit(List.of(RecoveryMark.set(log.state(), ClusterIdentity.NEW.completed(7))));
+    Created later = create("bob");
+    log.commit(RecoveryMark.checked(log.state()));
+    assertFalse(works(earlier));
+    assertTrue(works(later));
+  }
+
+  @Test
+  public void anEarlierFormatGetsNoToken() {
+    raise(Format.RECORDS - 1);
+    assertRefused(null, "Upgrade zeppelin-cluster on all servers");
+    assertEquals(
+        Format.RECORDS, CommandCheck.format(EntryCommands.remove(Keys.TOKEN_PREFIX + "k")));
+  }
+
+  @Test
+  public void invalidNamesAndLifetimesAreRefused() {
+    raise(Format.RECORDS);
+    for (String name : List.of("", " ", "a\nb", "x".repeat(101))) {
+      assertThrows(
+          IllegalArgumentException.class, () -> create("ann", null, name, OptionalInt.empty()));
+    }
+    for (int days : new int[] {-1, 0, 41, Integer.MAX_VALUE}) {
+      assertThrows(
+          IllegalArgumentException.class, () -> create("ann", null, "ci", OptionalInt.of(days)));
+    }
+  }
+}
