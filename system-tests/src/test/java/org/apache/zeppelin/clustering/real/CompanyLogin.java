@@ -190,6 +190,26 @@ public abstract class CompanyLogin {
     }
   }
 
+  /** The rules of shiro.ini and the permissions of notes apply to the user of an API token. */
+  void assertTokensWork(String note, Visitor ann, Visitor bob) throws Exception {
+    String tokens = front + "/api/cluster/tokens";
+    Bearer admin = new Bearer(body(ann.json("POST", tokens, Map.of("name", "ci"))));
+    Bearer analyst = new Bearer(body(bob.json("POST", tokens, Map.of("name", "ci"))));
+    for (String url : urls()) {
+      assertEquals(200, admin.status(url, "/interpreter/setting"));
+      assertEquals(401, analyst.status(url, "/interpreter/setting"));
+      assertEquals(200, analyst.status(url, "/notebook/" + note));
+      expect(403, analyst.send("DELETE", url, "/notebook/" + note, ""));
+      assertEquals(403, admin.status(url, "/security/ticket"));
+    }
+    List<String> lines = auditLines();
+    for (String action : List.of("token.create", "token.use")) {
+      assertTrue(
+          action, lines.stream().anyMatch(line -> line.contains(action) && line.contains(admin.id)));
+    }
+    assertFalse(lines.toString().contains(admin.secret));
+  }
+
   private static void assertNamed(String user, Set<String> roles, JsonObject ticket) {
     assertEquals(user, ticket.get("principal").getAsString());
     String[] shown = new Gson().fromJson(ticket.get("roles").getAsString(), String[].class);

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
@@ -193,6 +194,26 @@ public class ConsoleIT {
         cluster.script("start", "3");
       }
       awaitText(browser, WELL);
+    }
+  }
+
+  @Test
+  public void aUserCreatesAndRevokesAToken() throws Exception {
+    try (Chromium browser = page(2, "bob", "autumn")) {
+      press(browser, "API tokens");
+      awaitText(browser, "There are no tokens.");
+      browser.run("return document.querySelector('dialog [name=name]').value = '<i>ci</i>'");
+      press(browser, "Create token");
+      awaitText(browser, "Copy your token");
+      assertTrue(
+          browser.run("return document.querySelector('[name=token]').value").startsWith("zct_"));
+      browser.run("document.querySelector('dialog[open]').close(); return ''");
+      awaitNoQuestion(browser);
+      press(browser, "API tokens");
+      awaitText(browser, "<i>ci</i> of bob");
+      press(browser, "Revoke");
+      press(browser, "Revoke token");
+      awaitText(browser, "There are no tokens.");
     }
   }
 

@@ -44,6 +44,7 @@ public class LdapIT extends CompanyLogin {
 
     String note = noteForAnalysts(ann, server(login));
     assertRolesDecide(note, ann, bob, eve);
+    assertTokensWork(note, ann, bob);
 
     kill(server(login), ann, note);
     assertRolesDecide(note, ann, bob, eve);

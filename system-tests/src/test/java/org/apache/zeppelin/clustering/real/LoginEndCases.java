@@ -82,6 +82,8 @@ public class LoginEndCases {
     ann.put(1, "/notebook/" + note + "/permissions", permissions);
     Person bob = login(1, "bob", "autumn");
     Person cat = login(3, "cat", "winter");
+    Bearer ofBob = Bearer.of(cluster.as(1, "bob", "autumn"));
+    Bearer ofCat = Bearer.of(cluster.as(1, "cat", "winter"));
     for (int server = 1; server <= SERVERS; server++) {
       assertTrue(lists(bob, server, note));
       assertFalse(lists(cat, server, note));
@@ -105,10 +107,17 @@ public class LoginEndCases {
     // Each server reads the roles from its own shiro.ini.
     assertFalse(lists(bob, 2, note));
     assertTrue(lists(bob, 1, note));
+    for (int server = 1; server <= 2; server++) {
+      String notes =
+          Visitor.expect(200, ofBob.send("GET", cluster.url(server), "/notebook", "")).body();
+      assertEquals(notes, server == 1, notes.contains(note));
+    }
     // Server 2 has no account for cat. After its start, it ends the older logins of cat on all
     // servers.
     for (int server = 1; server <= SERVERS; server++) {
       SHARED.awaitStatus(cat, server, LoginServers.REDIRECTED_TO_LOGIN);
+      String url = cluster.url(server);
+      cluster.await("the end of the token", () -> ofCat.status(url, "/notebook"), s -> s == 401);
       try (Browser old = cat.browser(cluster.url(server))) {
         hears(old, "LIST_NOTES", "SESSION_LOGOUT");
         assertTrue(old.heard("NOTES_INFO").isEmpty());

@@ -14,6 +14,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   LoginCases.class,
   ClientSessionCases.class,
+  TokenCases.class,
   LoginEndCases.class,
 })
 public class LoginsIT {

@@ -82,6 +82,7 @@ public class OidcIT extends CompanyLogin {
     int lost = server(callback);
     String note = noteForAnalysts(ann, lost);
     assertRolesDecide(note, ann, bob, eve);
+    assertTokensWork(note, ann, bob);
 
     Visitor late = new Visitor();
     String begun = location(302, late.get(url(lost) + FIRST_PAGE));
