@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.sample;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -35,6 +37,8 @@ import org.apache.zeppelin.resource.Resource;
 import org.apache.zeppelin.scheduler.Scheduler;
 import org.apache.zeppelin.scheduler.SchedulerFactory;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.apache.zeppelin.user.UserCredentials;
+import org.apache.zeppelin.user.UsernamePassword;
 
 /**
  * Interpreter for tests and the demo. It executes each line of a paragraph as a {@link
@@ -46,6 +50,9 @@ public final class SampleInterpreter extends Interpreter {
    * Variables of the process. All sessions share them, so that a test can distinguish processes.
    */
   private static final Map<String, String> VARIABLES = new ConcurrentHashMap<>();
+
+  /** A file that is looked for only once, as Python does with the folder of a user's packages. */
+  private static final String STARTUP_FILE = "sample.startup.file";
 
   private final Map<String, Run> runs = new ConcurrentHashMap<>();
   private final String schedulerName = SampleInterpreter.class.getName() + "@" + hashCode();
@@ -66,6 +73,9 @@ public final class SampleInterpreter extends Interpreter {
     if (!failure.isBlank()) {
       throw new InterpreterException(failure);
     }
+    String file = getProperty(STARTUP_FILE, "");
+    VARIABLES.putIfAbsent(
+        STARTUP_FILE, !file.isEmpty() && Files.exists(Path.of(file)) ? "found" : "missing");
     opened = true;
   }
 
@@ -198,6 +208,8 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case BOUND:
           return print(bound(command.text(0)));
+        case CAT:
+          return print(Files.readString(Path.of(command.text(0))).strip());
         case CHILD:
           children.accept(command.text(0));
           return true;
@@ -244,6 +256,8 @@ public final class SampleInterpreter extends Interpreter {
                 client.registerInterpreterProcess(register);
                 return "registered";
               });
+        case RESOURCE:
+          return print(classPathFile(command.text(0)));
         case RUN:
           RunParagraphsEvent run =
               new RunParagraphsEvent(
@@ -264,6 +278,8 @@ public final class SampleInterpreter extends Interpreter {
           return print(resource == null ? "none" : String.valueOf(resource.get()));
         case SLEEP:
           return pause(command.number(0));
+        case STARTUP:
+          return print("startup file " + VARIABLES.get(STARTUP_FILE));
         case STDERR:
           System.err.println(command.text(0));
           return true;
@@ -278,6 +294,8 @@ public final class SampleInterpreter extends Interpreter {
         case URL:
           context.getIntpEventClient().sendWebUrlInfo(command.text(0));
           return true;
+        case USER:
+          return print(user(context.getAuthenticationInfo(), command.text(0)));
         case WAIT:
           return waitFor(Path.of(command.text(0)));
         case WRITE:
@@ -441,6 +459,21 @@ public final class SampleInterpreter extends Interpreter {
 
     private boolean pause(int millis) throws InterruptedException {
       return !cancelled.await(millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static String classPathFile(String name) throws IOException {
+      try (InputStream in = SampleInterpreter.class.getResourceAsStream("/" + name)) {
+        if (in == null) {
+          throw new IOException("the class path has no " + name);
+        }
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    }
+
+    private static String user(AuthenticationInfo user, String entity) {
+      UserCredentials all = user.getUserCredentials();
+      UsernamePassword login = all == null ? null : all.getUsernamePassword(entity);
+      return user.getUser() + " has credential " + (login == null ? "none" : login.getUsername());
     }
 
     private static String ticket(AuthenticationInfo user) {
