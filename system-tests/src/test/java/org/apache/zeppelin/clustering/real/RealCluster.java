@@ -196,7 +196,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   }
 
   /** Runs {@code dev/cluster.sh} and returns its output. An exception contains it, too. */
-  String script(String... arguments) throws IOException, InterruptedException {
+  public String script(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("cluster.script"));
     command.addAll(List.of(arguments));
