@@ -16,6 +16,8 @@ Compares all answers and messages, and prints the differences of each step.
 Exit status: 0 without differences, 1 with differences, 2 if the comparison failed.
 
   --only NAME      run only this group of steps, or this step as GROUP/STEP; may be repeated
+  --seeds N[-M]    instead of the fixed script, play the random sequences with these seeds, such as
+                   1-200, on separate machines; needs root; not with --only or --keep
   --list           list all steps
   --keep DIR       write both transcripts to DIR/plain.txt and DIR/cluster.txt
   --zeppelin DIR   use this unpacked binary release (default: Zeppelin 0.10.0, assembled from the
@@ -24,15 +26,15 @@ Exit status: 0 without differences, 1 with differences, 2 if the comparison fail
                    comparison should ignore them
   --shared-storage the servers of the cluster share one directory of notes
   --set KEY=VALUE  setting for the servers of the second run; may be repeated
-  --patience S     seconds to wait for an expected message (default: 10)
+  --patience S     seconds to wait for an expected message or value (default: 10)
 
 Some groups run only with a release that has their interpreter, and with these environment
 variables: sql needs JDBC_URL (a PostgreSQL database), spark needs SPARK_HOME, pyspark also
 PYSPARK_PYTHON, and flink needs FLINK_HOME.
 
 Needs a build: mvn -DskipTests package. The ignored differences and their reasons are in
-system-tests/src/test/java/org/apache/zeppelin/clustering/transcript/Rules.java and
-Placeholders.java.
+system-tests/src/test/java/org/apache/zeppelin/clustering/transcript/Rules.java,
+Placeholders.java and Intended.java.
 USAGE
 }
 
@@ -76,5 +78,7 @@ main=org.apache.zeppelin.clustering.transcript.Main
 [[ -f $classes/${main//.//}.class ]] || maven 'Building'
 
 # Zeppelin's libraries contain the JSON parser that the program needs.
+# Zeppelin closes an idle connection after 30 s, and a POST that uses it at that moment fails.
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.zeppelin=$zeppelin" \
+  -Djdk.httpclient.keepalive.timeout=20 \
   -cp "$classes:$helpers:$root/dev/home/target/zeppelin/lib/*" "$main" ${arguments[@]+"${arguments[@]}"}

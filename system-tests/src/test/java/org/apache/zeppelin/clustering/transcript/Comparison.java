@@ -28,6 +28,13 @@ final class Comparison {
     return comparison.differences;
   }
 
+  /** The differences between two values, field by field. */
+  static List<Difference> of(String step, String where, JsonElement first, JsonElement second) {
+    Comparison comparison = new Comparison();
+    comparison.elements(step, where, first, second);
+    return comparison.differences;
+  }
+
   private void step(String name, JsonObject first, JsonObject second) {
     if (first == null || second == null) {
       add(name, "the step", first == null ? null : "played", second == null ? null : "played");

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.transcript;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
 
@@ -23,6 +24,12 @@ final class Json {
       object.add((String) keysAndValues[i], GSON.toJsonTree(keysAndValues[i + 1]));
     }
     return object;
+  }
+
+  /** A field as text; empty if the element is null or no object, or lacks a simple value there. */
+  static String field(JsonElement object, String key) {
+    JsonElement value = object instanceof JsonObject ? object.getAsJsonObject().get(key) : null;
+    return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
   }
 
   static String text(Object value) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.transcript;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -36,6 +37,12 @@ public final class Main {
       System.exit(2);
       return;
     }
+    if (options.list && options.firstSeed > 0) {
+      for (int seed = options.firstSeed; seed <= options.lastSeed; seed++) {
+        System.out.println(Sequences.report(seed, List.of()));
+      }
+      return;
+    }
     if (options.list) {
       scenario.names().forEach(System.out::println);
       System.out.println(LoginScenario.NAME);
@@ -49,24 +56,30 @@ public final class Main {
     Path dir = Files.createTempDirectory("transcript");
     Rehearsal rehearsal = new Rehearsal(scenario, dir, System.err::println);
     Rehearsal login = new Rehearsal(new LoginScenario(options.patience), dir, System.err::println);
+    Sequences sequences = new Sequences(dir, options.patience, System.out::println);
+    List<Closeable> servers = List.of(rehearsal::close, login::close, sequences::close);
     // Without this, the servers would keep running after Ctrl-C.
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> tidy(List.of(rehearsal, login), dir)));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> tidy(servers, dir)));
     try {
+      if (options.firstSeed > 0) {
+        sequences.start(options.self, options.settings);
+        return sequences.play(options.firstSeed, options.lastSeed).isEmpty() ? 0 : 1;
+      }
       return run(options, rehearsal, login) ? 0 : 1;
-    } catch (IOException | RuntimeException | AssertionError e) {
-      System.err.println("dev/transcript.sh: the comparison failed: " + e);
-      e.printStackTrace();
-      return 2;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return 2;
+    } catch (Exception | AssertionError e) {
+      System.err.println("dev/transcript.sh: the comparison failed: " + e);
+      e.printStackTrace();
       return 2;
     }
   }
 
-  private static void tidy(List<Rehearsal> rehearsals, Path dir) {
+  private static void tidy(List<Closeable> servers, Path dir) {
     try {
-      for (Rehearsal rehearsal : rehearsals) {
-        rehearsal.close();
+      for (Closeable some : servers) {
+        some.close();
       }
       Folders.delete(dir);
     } catch (IOException e) {

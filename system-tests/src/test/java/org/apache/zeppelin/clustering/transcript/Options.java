@@ -19,6 +19,11 @@ final class Options {
   Path keep;
   Duration patience = Duration.ofSeconds(10);
 
+  /** The seeds of the random sequences; 0 for the fixed script. */
+  int firstSeed;
+
+  int lastSeed;
+
   private Options() {}
 
   /**
@@ -45,6 +50,9 @@ final class Options {
         case "--set":
           options.settings.add(value(option, rest));
           break;
+        case "--seeds":
+          options.seeds(value(option, rest));
+          break;
         case "--keep":
           options.keep = Path.of(value(option, rest));
           break;
@@ -59,7 +67,23 @@ final class Options {
       throw new IllegalArgumentException(
           "--shared-storage needs a cluster, and --self starts none");
     }
+    if (options.firstSeed > 0 && (!options.only.isEmpty() || options.keep != null)) {
+      throw new IllegalArgumentException("--only and --keep cannot be combined with --seeds");
+    }
     return options;
+  }
+
+  private void seeds(String text) {
+    if (text.matches("[1-9][0-9]{0,8}(-[1-9][0-9]{0,8})?")) {
+      String[] ends = text.split("-", 2);
+      firstSeed = Integer.parseInt(ends[0]);
+      lastSeed = Integer.parseInt(ends[ends.length - 1]);
+      if (firstSeed <= lastSeed) {
+        return;
+      }
+    }
+    throw new IllegalArgumentException(
+        "--seeds needs a number from 1 to 999999999 or a range such as 1-200, not '" + text + "'");
   }
 
   private static String value(String option, Deque<String> rest) {

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.transcript;
+
+import com.google.gson.JsonElement;
+import java.util.List;
+
+/** The differences that random sequences accept. A test finds each in docs/run-modes.md. */
+enum Intended {
+  /** {@link Normaliser} removes the message. */
+  AFRESH("After the end of an interpreter process, the next result"),
+  /** {@link Sequence} ends after the move of a folder. */
+  MERGED_FOLDERS("Folders that get the same path are merged"),
+  /** {@link Sequence} restores no revision of a former path. */
+  KEPT_REVISIONS("a note keeps its revisions when it is moved"),
+  /** {@link Player#observe} expects the schedule of the note. */
+  RESTORED_SCHEDULE("Restoring a revision also applies its schedule"),
+  SCHEDULE_USER("A schedule runs as the user who has set it");
+
+  /** Words of the entry in the list of differences. */
+  final String words;
+
+  Intended(String words) {
+    this.words = words;
+  }
+
+  /** Compares two results of {@link Player#observe}, and returns the unintended differences. */
+  static List<Difference> others(Step step, JsonElement plain, JsonElement cluster) {
+    List<Difference> differences = Comparison.of(step.toString(), step.note, plain, cluster);
+    differences.removeIf(difference -> isSameNumber(difference) || isScheduleUser(difference));
+    return differences;
+  }
+
+  /** Zeppelin writes 9 as 9.0 after it has loaded a note. In JSON, they are one value. */
+  private static boolean isSameNumber(Difference difference) {
+    return (difference.first + ".0").equals(difference.second)
+        || (difference.second + ".0").equals(difference.first);
+  }
+
+  private static boolean isScheduleUser(Difference difference) {
+    return difference.first == null
+        && difference.where.matches(".*\\.note\\.config\\.cronExecuting(User|Roles)");
+  }
+}
