@@ -238,6 +238,13 @@
       server.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.interpreter.conf.environment</name>
+    <value>true</value>
+    <description>Whether %conf paragraphs may set environment variables, such as SPARK_HOME, and
+      zeppelin.interpreter.launcher. With these, a user can run programs as the server's user. If
+      false, this server refuses to start such a process.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.interpreter.tls</name>
     <value>prefer</value>
     <description>How servers with a secret or certificates call interpreter processes on other

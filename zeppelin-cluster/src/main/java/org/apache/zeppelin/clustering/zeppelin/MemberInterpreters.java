@@ -114,7 +114,8 @@ final class MemberInterpreters implements AutoCloseable {
             new FormerProcesses(this::releases, configured.interpreters().closeTimeoutMillis()),
             versions,
             launches,
-            links);
+            links,
+            configured.confEnvironment());
     this.cluster =
         new InterpreterCluster(
             services.metadata(),

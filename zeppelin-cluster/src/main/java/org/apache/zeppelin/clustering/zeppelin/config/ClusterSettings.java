@@ -83,6 +83,7 @@ public final class ClusterSettings {
   private final InterpreterSettings interpreters;
   private final String recoveryStorage;
   private final boolean keepOnStop;
+  private final boolean confEnvironment;
   private final RpcLimits rpcLimits;
   private final RpcClientSettings rpcClients;
   private final ProcessTls processTls;
@@ -160,6 +161,7 @@ public final class ClusterSettings {
     this.rpcClients = ConnectionReader.clients(rpcLimits);
     this.recoveryStorage = reader.text("zeppelin.recovery.storage.class", "");
     this.keepOnStop = reader.flag("zeppelin.cluster.interpreter.keep.on.stop");
+    this.confEnvironment = reader.flag("zeppelin.cluster.interpreter.conf.environment", true);
     this.processTls = ConnectionReader.processTls(reader, security);
     this.maxTunnels = reader.whole("zeppelin.cluster.interpreter.tunnels.max", 512, 1);
     this.notes =
@@ -389,6 +391,11 @@ public final class ClusterSettings {
   /** Whether a stop without a drain leaves the interpreter processes to other servers. */
   public boolean keepOnStop() {
     return keepOnStop;
+  }
+
+  /** Whether {@code %conf} paragraphs may set environment variables and the launcher. */
+  public boolean confEnvironment() {
+    return confEnvironment;
   }
 
   public RpcLimits rpcLimits() {

@@ -54,9 +54,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final Launches launches;
   private final ProcessLinks links;
   private final LocalLibraries libraries = new LocalLibraries();
+  private final boolean confEnvironment;
 
   /**
    * @param serverId this server's id, which is put in the environment of each launched process
+   * @param confEnvironment false to apply {@link ConfEnvironment}
    */
   public ZeppelinProcesses(
       String serverId,
@@ -65,7 +67,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       FormerProcesses former,
       SettingVersions versions,
       Launches launches,
-      ProcessLinks links) {
+      ProcessLinks links,
+      boolean confEnvironment) {
     this.serverId = serverId;
     this.settings = settings;
     this.groups = groups;
@@ -73,6 +76,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     this.versions = versions;
     this.launches = launches;
     this.links = links;
+    this.confEnvironment = confEnvironment;
   }
 
   @Override
@@ -95,6 +99,9 @@ public final class ZeppelinProcesses implements LocalInterpreters {
         Path.of(
             setting.getConf().getAbsoluteDir(ConfVars.ZEPPELIN_DEP_LOCALREPO), setting.getId()));
     Map<String, String> ofSetting = InterpreterProcessProvider.strings(setting.getJavaProperties());
+    if (!confEnvironment) {
+      ConfEnvironment.requireUnchanged(ofSetting, request.properties());
+    }
     Properties properties = new Properties();
     properties.putAll(request.properties());
     // The path of the interpreter's libraries is this server's, not that of the requesting server.

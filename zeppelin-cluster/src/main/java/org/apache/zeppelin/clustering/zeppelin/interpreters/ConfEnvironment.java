@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
+
+/**
+ * Keeps {@code %conf} paragraphs from choosing programs that the server runs. Zeppelin's launchers
+ * work as the server's user: that of Spark executes {@code SPARK_HOME/bin/spark-submit} with the
+ * variables of the paragraph, and that of YARN uploads files.
+ */
+final class ConfEnvironment {
+
+  /** Zeppelin turns each property with a name in upper case into an environment variable. */
+  private static final Pattern RESERVED =
+      Pattern.compile("[A-Z_0-9]+|zeppelin\\.interpreter\\.launcher");
+
+  private ConfEnvironment() {}
+
+  /** Fails if the requested properties add or change an environment variable or the launcher. */
+  static void requireUnchanged(Map<String, String> ofSetting, Map<String, String> requested)
+      throws IOException {
+    String names =
+        PropertyDiffs.between(ofSetting, requested).getChanged().keySet().stream()
+            .filter(RESERVED.asMatchPredicate())
+            .sorted()
+            .collect(Collectors.joining(", "));
+    if (!names.isEmpty()) {
+      throw new IOException(
+          "A %conf paragraph may not set "
+              + names
+              + ", because zeppelin.cluster.interpreter.conf.environment is false. Remove this from"
+              + " the paragraph, and restart the interpreter. An administrator can add it to the"
+              + " interpreter setting");
+    }
+  }
+}
