@@ -28,16 +28,18 @@ public final class SecuritySettings {
 
   private final Kind kind;
   private final Optional<CredentialSource> source;
+  private final Optional<Path> keyFile;
   private final long reloadMillis;
 
-  private SecuritySettings(Kind kind, CredentialSource source, long reloadMillis) {
+  private SecuritySettings(Kind kind, CredentialSource source, Path keyFile, long reloadMillis) {
     this.kind = kind;
     this.source = Optional.ofNullable(source);
+    this.keyFile = Optional.ofNullable(keyFile);
     this.reloadMillis = reloadMillis;
   }
 
   public static SecuritySettings none() {
-    return new SecuritySettings(Kind.NONE, null, 0);
+    return new SecuritySettings(Kind.NONE, null, null, 0);
   }
 
   /**
@@ -49,14 +51,14 @@ public final class SecuritySettings {
   public static SecuritySettings pem(
       Path certificate, Path key, Path authority, Optional<Path> password, long reloadMillis) {
     return new SecuritySettings(
-        Kind.TLS, new PemSource(certificate, key, authority, password), reloadMillis);
+        Kind.TLS, new PemSource(certificate, key, authority, password), key, reloadMillis);
   }
 
   /** Mutual TLS with Java key stores. */
   public static SecuritySettings keyStores(
       Path keys, Path trusted, Path password, long reloadMillis) {
     return new SecuritySettings(
-        Kind.TLS, new KeyStoreSource(keys, trusted, password), reloadMillis);
+        Kind.TLS, new KeyStoreSource(keys, trusted, password), keys, reloadMillis);
   }
 
   /**
@@ -67,7 +69,7 @@ public final class SecuritySettings {
   public static SecuritySettings secret(
       Path file, String clusterName, String host, long reloadMillis) {
     return new SecuritySettings(
-        Kind.SECRET, new SecretSource(file, clusterName, host), reloadMillis);
+        Kind.SECRET, new SecretSource(file, clusterName, host), file, reloadMillis);
   }
 
   /**
@@ -77,11 +79,16 @@ public final class SecuritySettings {
    */
   public SecuritySettings on(String host) {
     return new SecuritySettings(
-        kind, source.map(each -> new OwnCertificate(each, host)).orElse(null), reloadMillis);
+        kind, source.map(each -> new OwnCertificate(each, host)).orElse(null), keyFile.orElse(null), reloadMillis);
   }
 
   public Kind kind() {
     return kind;
+  }
+
+  /** The file with the shared secret or the private key; empty without authentication. */
+  public Optional<Path> keyFile() {
+    return keyFile;
   }
 
   Optional<CredentialSource> source() {
