@@ -93,6 +93,7 @@ public final class Doctor {
         directories(settings, compared);
         installation(settings);
         ScheduleCheck.check(settings.metadata().storageDir(), findings);
+        secret(settings);
       }
       Facts facts =
           new FactReader(settings, compared, tls)
@@ -146,6 +147,17 @@ public final class Doctor {
               : Optional.empty());
     }
     checks.report(new InstallReport(new OriginalFiles(settings.metadata().storageDir())));
+  }
+
+  /** Adds only a note, because a team whose members trust each other needs no remedy. */
+  private void secret(ClusterSettings settings) {
+    Optional<Path> file = settings.security().keyFile();
+    if (file.isPresent() && !settings.zeppelin().getShiroPath().isBlank()) {
+      String runner = System.getenv().getOrDefault(SecretCheck.RUNNER, "");
+      new SecretCheck(SecretCheck::execute)
+          .warning(file.get(), runner, settings.confEnvironment())
+          .ifPresent(findings::note);
+    }
   }
 
   private void ports(ClusterSettings settings, PeerChecks peers) throws IOException {
