@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.zeppelin.clustering.chaos.Shell;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Runs the commands of "Keep the secret from paragraphs" in docs/security.md on two machines. Their
+ * accounts and sudoers are private. Spark needs {@code SPARK_HOME} and a release with {@code
+ * %spark}.
+ */
+public class HiddenSecretIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final int SERVERS = 2;
+  private static final String DISK = "/var/lib/zeppelin";
+  private static final String WARNING = "Logins are on, but paragraphs on this machine can read ";
+
+  /** What each interpreter has read before the setup. */
+  private static final Map<String, String> BEFORE = new HashMap<>();
+
+  private static Path dir;
+  private static Path shared;
+  private static Path secret;
+  private static RealCluster cluster;
+  private static RealCluster ann;
+  private static String doctorBefore;
+
+  @BeforeClass
+  public static void up() throws Exception {
+    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    dir = FOLDER.newFolder().toPath();
+    shared = dir.resolve("shared");
+    secret = shared.resolve("secret");
+    Files.setPosixFilePermissions(
+        Files.createDirectories(shared.resolve("out")),
+        PosixFilePermissions.fromString("rwxrwxrwx"));
+    assumeTrue(
+        "sudo is not installed, and apt cannot download it",
+        Files.exists(Path.of("/usr/bin/sudo"))
+            || Shell.works("env", "-C", shared.toString(), "apt-get", "download", "sudo"));
+    List<String> interpreters = interpreters();
+    Path shiro = FOLDER.newFile().toPath();
+    Logins.write(shiro);
+    cluster =
+        RealCluster.onMachines(
+            dir,
+            SERVERS,
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.cluster.warm=true",
+            "--set",
+            "zeppelin.cluster.warm.memory.fraction=1");
+    logIn();
+    if (interpreters.contains("spark")) {
+      String spark = shared + "/spark";
+      Shell.run("cp", "-rL", System.getenv("SPARK_HOME"), spark);
+      ann.changeSetting(1, "spark", it -> RealCluster.setProperty(it, "SPARK_HOME", spark));
+    }
+
+    doctorBefore = doctor();
+    for (String interpreter : interpreters) {
+      BEFORE.put(interpreter, read(1, interpreter, secret.toString()));
+    }
+
+    for (int server = 1; server <= SERVERS; server++) {
+      provideSudo(server);
+      asRoot(server, documentedCommands());
+      cluster.script("stop", String.valueOf(server));
+      cluster.script("start", String.valueOf(server));
+      logIn();
+    }
+    for (String interpreter : interpreters) {
+      ann.put(1, "/interpreter/setting/restart/" + interpreter, null);
+    }
+  }
+
+  @AfterClass
+  public static void down() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  public void sampleReadsTheSecretOnlyWithoutTheSetup() throws Exception {
+    readsOnlyWithoutTheSetup("sample");
+    assertDenied(read(1, "sample", DISK + "/conf/shiro.ini"));
+  }
+
+  @Test
+  public void pythonReadsTheSecretOnlyWithoutTheSetup() throws Exception {
+    readsOnlyWithoutTheSetup("python");
+  }
+
+  @Test
+  public void sparkReadsTheSecretOnlyWithoutTheSetup() throws Exception {
+    readsOnlyWithoutTheSetup("spark");
+    assertContains("4950", ann.run(1, "%spark.sql select sum(id) from range(100)").success());
+  }
+
+  @Test
+  public void doctorWarnsWhileTheSecretIsReadableAndStillSucceeds() throws Exception {
+    assertContains(WARNING, doctorBefore);
+    String after = doctor();
+    assertFalse(after, after.contains("Logins are on, but"));
+    asRoot(1, "chgrp paragraphs " + secret + "; chmod g+r " + secret);
+    try {
+      assertContains("admit the user paragraphs", doctor());
+    } finally {
+      asRoot(1, "chmod g-r " + secret);
+    }
+  }
+
+  @Test
+  public void aConfParagraphSetsPropertiesButNoVariables() throws Exception {
+    ann.sampleSetting("tuned", Map.of("TZ", "UTC"));
+    ann.run(1, "%tuned.conf\nTZ Asia/Tokyo").success();
+    assertContains("may not set TZ", ann.run(1, "%tuned pid").text);
+    ann.put(1, "/interpreter/setting/restart/tuned", null);
+    ann.run(1, "%tuned.conf\ncolour green").success();
+    assertEquals("green", ann.run(1, "%tuned property colour").success());
+  }
+
+  @Test
+  public void aProcessIsWarmedFoundMeasuredAndStopped() throws Exception {
+    ann.sampleSetting("early", Map.of("zeppelin.cluster.warm", "true"));
+    try (Browser browser = Browser.open(ann, 1, ann.note(1, "early", "%early pid"))) {
+      ann.await(
+          "the warm process",
+          () -> (ann.log(1) + ann.log(2)).contains("Process is warm group=early-"),
+          found -> found);
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+    JsonObject process = ann.process(1, "early");
+    String pid = process.get("pid").getAsString();
+    int machine = ann.numberOf(1, process.get("server").getAsString());
+    assertEquals(pid, ann.run(1, "%early pid").success());
+    assertEquals("paragraphs", asRoot(machine, "stat -c %U /proc/" + pid).strip());
+    ann.await(
+        "the memory of the process",
+        () -> ann.statusOfProcess("early"),
+        it -> it.has("memoryUsed") && it.get("memoryUsed").getAsLong() > 0);
+    ann.put(1, "/interpreter/setting/restart/early", null);
+    ann.await("its end", () -> asRoot(machine, "test ! -e /proc/" + pid), String::isEmpty);
+  }
+
+  /** The explanation for a child that has ended comes from a class of the module. */
+  @Test
+  public void aProcessLoadsTheJarOfTheModule() throws Exception {
+    ann.sampleSetting("parent", Map.of());
+    Path end = shared.resolve("out/end");
+    ann.run(1, "%parent child until [ -e " + end + " ]; do sleep 0.1; done; exit 3").success();
+    Files.createFile(end);
+    ann.await(
+        "the explanation",
+        () -> ann.run(1, "%parent pid").toString(),
+        text -> text.contains("The next run starts a new one"));
+  }
+
+  private static void readsOnlyWithoutTheSetup(String interpreter) throws Exception {
+    assumeTrue("this Zeppelin cannot run %" + interpreter, BEFORE.containsKey(interpreter));
+    assertContains(Files.readString(secret).strip(), BEFORE.get(interpreter));
+    for (int server = 1; server <= SERVERS; server++) {
+      assertDenied(read(server, interpreter, secret.toString()));
+    }
+  }
+
+  /** Returns the user of the paragraph, and the content of the file or the error. */
+  private static String read(int server, String interpreter, String file) throws Exception {
+    Path out = shared.resolve("out/" + UUID.randomUUID());
+    String shell = "(id -un; cat " + file + ") >" + out + " 2>&1; touch " + out + ".done";
+    Map<String, String> code =
+        Map.of(
+            "sample", "child " + shell + "; exec sleep infinity\nwait " + out + ".done",
+            "python", "import os\nos.system('" + shell + "')",
+            "spark", "new java.lang.ProcessBuilder(\"sh\", \"-c\", \"" + shell + "\").start.waitFor()");
+    ann.run(server, "%" + interpreter + "\n" + code.get(interpreter)).success();
+    return Files.readString(out);
+  }
+
+  private static List<String> interpreters() {
+    Path folder = Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter");
+    List<String> names = new ArrayList<>(List.of("sample"));
+    if (Files.isDirectory(folder.resolve("python"))) {
+      names.add("python");
+    }
+    if (Files.isDirectory(folder.resolve("spark")) && System.getenv("SPARK_HOME") != null) {
+      names.add("spark");
+    }
+    return names;
+  }
+
+  /** The first block of the section has the paths, which differ here. The second is unchanged. */
+  private static String documentedCommands() throws IOException {
+    Path page = Path.of(RealCluster.machineScript()).resolveSibling("../docs/security.md");
+    String text = Files.readString(page);
+    String section = text.substring(text.indexOf("## Keep the secret from paragraphs"));
+    return String.join(
+        "\n",
+        "home=/opt/zeppelin conf=" + DISK + "/conf",
+        "private=(" + secret + " " + DISK + "/{logs,raft,recovery})",
+        section.split("```(sh)?\n", -1)[3]);
+  }
+
+  /** A machine has the /usr of the host, so the package becomes a layer above it. */
+  private static void provideSudo(int server) throws Exception {
+    asRoot(
+        server,
+        String.join(
+            "\n",
+            // PAM refuses a user who is not in /etc/shadow.
+            "pwconv",
+            "[ ! -e /usr/bin/sudo ] || exit 0",
+            "dpkg-deb -x " + shared + "/sudo_*.deb /run/package",
+            "cp -r /run/package/etc/. /etc",
+            "mount -t overlay -o lowerdir=/run/package/usr:/usr overlay /usr"));
+  }
+
+  private static String asRoot(int server, String commands)
+      throws IOException, InterruptedException {
+    return Shell.run(
+        RealCluster.machineScript(),
+        "run-as-root",
+        dir + "/machines/" + server,
+        "env",
+        "-i",
+        "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+        "bash",
+        "-ec",
+        commands);
+  }
+
+  /** Fails unless the exit status is 0. */
+  private static String doctor() throws Exception {
+    return cluster.script(
+        "run",
+        "1",
+        "ZEPPELIN_CONF_DIR=$PWD/conf /opt/zeppelin-cluster/bin/zeppelin-cluster doctor"
+            + " /opt/zeppelin");
+  }
+
+  private static void logIn() throws Exception {
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    ann.awaitOnline(SERVERS);
+  }
+
+  private static void assertDenied(String output) {
+    assertTrue(output, output.matches("paragraphs\ncat: .*: Permission denied\n"));
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text, text.contains(part));
+  }
+}
