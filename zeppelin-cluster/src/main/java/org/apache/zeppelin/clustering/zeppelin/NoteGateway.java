@@ -91,7 +91,6 @@ final class NoteGateway implements ClusterNotes {
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
     // Zeppelin sends a personalised paragraph also to the other pages of its user.
     BooleanSupplier postpones = () -> !note.isPersonalizedMode() && postponed.postpones(noteId);
-    member.localNotes().users().saveBegins(note);
     boolean written = actions().save(note, subject, postpones);
     member.saves().saveSucceeded(noteId);
     if (written) {

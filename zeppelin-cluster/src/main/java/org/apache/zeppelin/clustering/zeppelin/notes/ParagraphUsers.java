@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ForwardingSet;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +83,7 @@ public final class ParagraphUsers {
    * @param noteId from the tree, because a file can contain the id of another note
    */
   Note restore(String noteId, Note note) {
-    Set<String> committed = committed(metadata.local(), noteId);
+    List<String> committed = names(metadata.local().get(Keys.paragraphUsers(noteId)));
     for (int i = 0; i < note.getParagraphCount(); i++) {
       Paragraph paragraph = note.getParagraph(i);
       AuthenticationInfo read = paragraph.getAuthenticationInfo();
@@ -100,77 +99,51 @@ public final class ParagraphUsers {
   }
 
   /**
-   * Commits the new users of a note, if it has any. Call this before the note is written.
-   *
-   * @throws IOException if the note must not be written, with a message for the user
+   * Commits the users that are new to a note. Call this after the note is written, so that no write
+   * depends on it. After a failure, the next save commits them.
    */
-  public void saveBegins(Note note) throws IOException {
-    try {
-      commit(note, true);
-    } catch (MetadataException e) {
-      throw new IOException("Note " + note.getPath() + " was not saved: " + e.getMessage(), e);
-    }
-  }
-
-  /** Deletes the users that the note no longer has. After a failure, the next save does that. */
   public void written(Note note) {
-    try {
-      commit(note, false);
-    } catch (MetadataException e) {
-      LOGGER.info("Former users of note kept note={} reason={}", note.getId(), e.getMessage());
-    }
-  }
-
-  /** Without {@link Metadata#update}, because an attempt can also fail with its claim. */
-  private void commit(Note note, boolean keepsFormer) {
-    for (int attempt = 0; attempt < Metadata.UPDATE_ATTEMPTS; attempt++) {
-      List<Command> commands = change(metadata.local(), note, keepsFormer);
-      if (commands.isEmpty()) {
-        return;
-      }
-      Result result = Blocking.await(metadata.commit(commands));
-      if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
-        throw new MetadataException(result.getMessage());
-      }
-      Blocking.await(metadata.applied(result.getIndex()));
-    }
-    throw new MetadataException("other requests changed the note first. Try again");
-  }
-
-  /** Returns no commands if the entry is right, or if this server may not write it. */
-  private List<Command> change(MetadataView view, Note note, boolean keepsFormer) {
     String noteId = note.getId();
+    MetadataView view = metadata.local();
     Optional<Entry> claim =
         view.get(Keys.note(noteId))
             .filter(entry -> entry.getValue().getNote().getOwner().equals(metadata.serverId()));
     if (view.format().number() < Format.RECORDS
         || claim.isEmpty()
-        || note.isRemoved()
         || view.notes().path(noteId).isEmpty()) {
-      return List.of();
+      return;
     }
-    Set<String> former = committed(view, noteId);
-    Set<String> users = users(note);
-    if (keepsFormer) {
-      users.addAll(former);
+    try {
+      add(noteId, claim.get().getVersion(), users(note));
+    } catch (MetadataException e) {
+      LOGGER.warn("Users of note not committed note={} reason={}", noteId, e.getMessage());
     }
-    if (users.equals(former)) {
-      return List.of();
-    }
-    String key = Keys.paragraphUsers(noteId);
-    EntryValue value = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.copyOf(users)));
-    return List.of(
-        EntryCommands.requireVersion(Keys.note(noteId), claim.get().getVersion()),
-        users.isEmpty()
-            ? EntryCommands.remove(key, view.version(key))
-            : EntryCommands.set(key, view.version(key), value));
   }
 
-  private static Set<String> committed(MetadataView view, String noteId) {
-    return view.read(
-            Keys.paragraphUsers(noteId),
-            entry -> Set.copyOf(entry.getValue().getParagraphUsers().getUserNames()))
-        .orElse(Set.of());
+  /** The entry only grows, so an outdated one in the local state hides no missing user. */
+  private void add(String noteId, long claim, Set<String> users) {
+    String key = Keys.paragraphUsers(noteId);
+    Optional<Entry> present = metadata.local().get(key);
+    while (!names(present).containsAll(users)) {
+      users.addAll(names(present));
+      EntryValue value = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.copyOf(users)));
+      List<Command> commands =
+          List.of(
+              EntryCommands.set(key, EntryCommands.version(present), value),
+              EntryCommands.requireVersion(Keys.note(noteId), claim));
+      Result result = Blocking.await(metadata.commit(commands));
+      if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
+        throw new MetadataException(result.getMessage());
+      }
+      if (result.getCode() == ResultCode.OK || result.getFailedCommand() != 0) {
+        return;
+      }
+      present = Optional.ofNullable(result.getCurrent());
+    }
+  }
+
+  private static List<String> names(Optional<Entry> entry) {
+    return entry.map(each -> each.getValue().getParagraphUsers().getUserNames()).orElse(List.of());
   }
 
   /** By index, because the type of Zeppelin's list differs between releases. */

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertThrows;
 
 import com.google.gson.Gson;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -102,8 +102,7 @@ public class ParagraphUsersTest {
     paragraph.setAuthenticationInfo(new AuthenticationInfo(name, Set.of("staff"), ""));
   }
 
-  private String save() throws IOException {
-    users.saveBegins(note);
+  private String save() {
     String file = note.toJson();
     users.written(note);
     return file;
@@ -177,16 +176,16 @@ public class ParagraphUsersTest {
   }
 
   @Test
-  public void theFormerUserCountsUntilTheNoteIsWritten() throws IOException {
-    String former = save();
+  public void concurrentSavesKeepBothUsers() throws IOException {
+    metadata.beforeNextCommit(
+        commands -> {
+          EntryValue other = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.of("bob")));
+          metadata.apply(EntryCommands.set(KEY, 0, other));
+        });
+
+    assertEquals("ann", userIn(save()));
     runAs("bob");
-
-    users.saveBegins(note);
-    assertEquals("ann", userIn(former));
     assertEquals("bob", userIn(note.toJson()));
-
-    users.written(note);
-    assertEquals("anonymous", userIn(former));
   }
 
   @Test
@@ -199,18 +198,26 @@ public class ParagraphUsersTest {
   }
 
   @Test
-  public void onlyASaveWithANewUserNeedsACommit() throws IOException {
+  public void usersWhoTakeTurnsNeedNoFurtherCommit() {
     save();
+    runAs("bob");
+    save();
+    long version = metadata.local().version(KEY);
+    runAs("ann");
+    save();
+
+    assertEquals(version, metadata.local().version(KEY));
+  }
+
+  @Test
+  public void aFailedCommitFailsNoSaveAndIsRepeatedByTheNext() throws IOException {
     metadata.beforeNextCommit(
         commands -> {
           throw new MetadataException("no majority");
         });
-    save();
-    runAs("bob");
 
-    assertEquals(
-        "Note /name was not saved: no majority",
-        assertThrows(IOException.class, this::save).getMessage());
+    assertEquals("anonymous", userIn(save()));
+    assertEquals("ann", userIn(save()));
   }
 
   @Test
