@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -57,7 +58,7 @@ public class LastUsersIT {
   }
 
   @Test
-  public void aCalledNoteRunsAsItsLastUsersAfterAReleaseADrainAndACrash() throws Exception {
+  public void lastUsersAndPersonalCopiesSurviveEachChangeOfTheOwner() throws Exception {
     List<String> expected;
     try (RealCluster plain = start(1, "--plain")) {
       RealCluster first = plain.asSoonAsPossible(1, "ann", "spring");
@@ -79,9 +80,14 @@ public class LastUsersIT {
     for (int server = 1; server <= 2; server++) {
       String former = cluster.id(server);
       String child = ann.note(server, "child-" + server);
+      String personal;
+      List<JsonElement> copies;
+      // An open note is not released.
       try (Browser page = Browser.connect(ann, server)) {
-        // An open note is not released.
         page.open(child);
+        personal = personalNote(server);
+        copies = copies(server, personal);
+        assertEquals(former, owner(personal));
         before = fill(ann, bob, server, child);
         assertEquals(former, owner(child));
         if (server == 1) {
@@ -90,11 +96,69 @@ public class LastUsersIT {
           cluster.script("kill", "2");
         }
         cluster.await("the end of the claim", () -> owner(child), now -> !now.equals(former));
+        cluster.await("the end of the claim", () -> owner(personal), now -> !now.equals(former));
       }
       ann.awaitReadiness(STAYS, 200, "");
       assertEquals(before, paragraphs(ann, STAYS, child));
       assertEquals(expected, call(ann, STAYS, child));
+      assertEquals(copies, copies(STAYS, personal));
+      assertHiddenFromBob(personal);
     }
+  }
+
+  /** Returns a note in which ann, and then bob, have run their own text and form value. */
+  private static String personalNote(int server) throws Exception {
+    String note = ann.note(server, "personal-" + server);
+    String paragraph = ann.paragraph(server, note, "%sample echo shared");
+    ann.paragraph(server, note, "%sample ");
+    for (String name : List.of("ann", "bob")) {
+      RealCluster user = name.equals("ann") ? ann : bob;
+      try (Browser page = Browser.open(user, server, note)) {
+        page.say("UPDATE_PERSONALIZED_MODE", data(Map.of("id", note, "personalized", "true")));
+        JsonObject run = data(Map.of("id", paragraph, "title", "", "config", Map.of()));
+        // Zeppelin clears a personal result after the start, so the run must not end before that.
+        run.addProperty("paragraph", "%sample sleep 500\necho ${city=none} text-of-" + name);
+        run.add("params", data(Map.of("city", "city-of-" + name)));
+        page.say("RUN_PARAGRAPH", run);
+        page.awaitStatus(paragraph, "FINISHED");
+      }
+      assertEquals(
+          List.of(name + " FINISHED city-of-" + name + " text-of-" + name),
+          results(user, server, note));
+    }
+    // The answer to an edit follows a save of the whole note.
+    ann.put(
+        server, "/notebook/" + note + "/paragraph/" + paragraph + "/config", Map.of("title", true));
+    return note;
+  }
+
+  private static List<JsonElement> copies(int server, String note) throws Exception {
+    return List.of(paragraphs(ann, server, note), paragraphs(bob, server, note));
+  }
+
+  /** Checks the export, a revision and the messages. The shared paragraph has the text of bob. */
+  private static void assertHiddenFromBob(String note) throws Exception {
+    try (Browser page = Browser.open(bob, STAYS, note)) {
+      page.say("CHECKPOINT_NOTE", data(Map.of("noteId", note, "commitMessage", "first")));
+      JsonElement revision = answer(page, "LIST_REVISION_HISTORY").getAsJsonArray("revisionList").get(0);
+      String id = revision.getAsJsonObject().get("id").getAsString();
+      page.say("NOTE_REVISION", data(Map.of("noteId", note, "revisionId", id)));
+      for (String seen :
+          List.of(
+              answer(page, "NOTE_REVISION").toString(),
+              bob.get(STAYS, "/notebook/export/" + note).toString(),
+              page.messages().toString())) {
+        assertTrue(seen, seen.contains("text-of-bob") && !seen.contains("-of-ann"));
+      }
+    }
+  }
+
+  private static JsonObject answer(Browser page, String operation) throws Exception {
+    return cluster.await(operation, () -> page.heard(operation), all -> !all.isEmpty()).get(0);
+  }
+
+  private static JsonObject data(Map<String, Object> fields) {
+    return new Gson().toJsonTree(fields).getAsJsonObject();
   }
 
   /** Gives both users a credential, and allows the interpreter only to their roles. */

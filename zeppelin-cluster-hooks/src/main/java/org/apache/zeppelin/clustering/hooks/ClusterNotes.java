@@ -67,6 +67,12 @@ public interface ClusterNotes {
   /** Called before a note is converted to JSON. The result is run afterwards. */
   Runnable serializes(Note note);
 
+  /** Returns the JSON to use instead of Zeppelin's. It differs only for a storage. */
+  String serialized(Note note, String json);
+
+  /** Called when Zeppelin has made a note from this JSON. */
+  void parsed(Note note, String json);
+
   /** True while this thread handles a message of a page that has the script of the module. */
   boolean servesScript();
 }

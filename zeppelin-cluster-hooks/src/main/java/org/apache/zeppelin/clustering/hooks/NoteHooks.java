@@ -34,6 +34,13 @@ final class NoteHooks {
             .in("notebook.Note")
             .method("toJson", new String[0])
             .advice("NotebookHooks$Serialize"));
+    for (String parser : List.of("notebook.Note", "notebook.GsonNoteParser")) {
+      hooks.add(
+          Hook.forPurpose("keep the personalised paragraphs of a note for its next owner")
+              .in(parser)
+              .method("fromJson", STRING, STRING)
+              .advice("NotebookHooks$Parse"));
+    }
     hooks.add(
         Hook.forPurpose("complete code without changing its paragraph")
             .in("notebook.Note")

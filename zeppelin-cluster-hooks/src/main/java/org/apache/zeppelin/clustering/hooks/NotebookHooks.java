@@ -34,9 +34,31 @@ final class NotebookHooks {
     }
 
     @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter Runnable end) {
+    static void exit(
+        @Advice.This Note note,
+        @Advice.Enter Runnable end,
+        @Advice.Return(readOnly = false) String json) {
       if (end != null) {
-        end.run();
+        try {
+          Cluster cluster = ClusterHooks.cluster();
+          if (cluster != null && json != null) {
+            json = cluster.notes().serialized(note, json);
+          }
+        } finally {
+          end.run();
+        }
+      }
+    }
+  }
+
+  static final class Parse {
+    private Parse() {}
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Argument(1) String json, @Advice.Return Note note) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.notes().parsed(note, json);
       }
     }
   }

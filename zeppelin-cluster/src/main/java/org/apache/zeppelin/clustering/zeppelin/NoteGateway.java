@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -30,6 +31,7 @@ final class NoteGateway implements ClusterNotes {
 
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag reading;
+  private final ThreadFlag saving = new ThreadFlag();
   private final JoinedMember joined;
 
   NoteGateway(ZeppelinRelease zeppelin, ThreadFlag reading, JoinedMember joined) {
@@ -91,7 +93,7 @@ final class NoteGateway implements ClusterNotes {
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
     // Zeppelin sends a personalised paragraph also to the other pages of its user.
     BooleanSupplier postpones = () -> !note.isPersonalizedMode() && postponed.postpones(noteId);
-    boolean written = actions().save(note, subject, postpones);
+    boolean written = saving.call(() -> actions().save(note, subject, postpones));
     member.saves().saveSucceeded(noteId);
     if (written) {
       recorded.run();
@@ -122,6 +124,18 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
+  public String serialized(Note note, String json) {
+    return saving.isSet() ? PersonalCopies.storedText(note).orElse(json) : json;
+  }
+
+  @Override
+  public void parsed(Note note, String json) {
+    if (reading.isSet()) {
+      PersonalCopies.restore(note, json);
+    }
+  }
+
+  @Override
   public void rename(Note note, String name) throws IOException {
     if (isListed(note.getId())) {
       actions().rename(note, name);
@@ -130,7 +144,8 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public void moveNote(String noteId, String path, AuthenticationInfo subject) throws IOException {
-    actions().moveNote(noteId, path, subject);
+    // A note with a new name is saved.
+    saving.run(() -> actions().moveNote(noteId, path, subject));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
@@ -51,7 +52,7 @@ public final class NoteState {
           waiting.add(note.getParagraph(i).getId());
         }
       }
-      return List.of(GSON.toJsonTree(note), waiting);
+      return List.of(GSON.toJsonTree(note), waiting, GSON.toJsonTree(PersonalCopies.of(note)));
     } catch (RuntimeException e) {
       // Another thread has changed a map of the note. This state is equal to no other.
       return new Object();

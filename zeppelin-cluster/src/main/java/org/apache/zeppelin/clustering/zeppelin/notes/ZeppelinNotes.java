@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -224,25 +225,16 @@ public final class ZeppelinNotes implements LocalNotes {
   }
 
   /**
-   * True when the note is in personalised mode and has results of single users. These results exist
-   * only in the memory of the note's owner.
+   * True when the note has paragraphs of single users. Its owner keeps it, because a server of an
+   * earlier release would discard them.
    */
   private boolean hasPersonalResults(String noteId) {
     try {
-      return unlessDamaged(noteId, false, ZeppelinNotes::hasPersonalResults);
+      return unlessDamaged(noteId, false, note -> !PersonalCopies.of(note).isEmpty());
     } catch (IOException e) {
       logUnread(noteId, e);
       return true;
     }
-  }
-
-  private static boolean hasPersonalResults(Note note) {
-    for (int i = 0; note.isPersonalizedMode() && i < note.getParagraphCount(); i++) {
-      if (!note.getParagraph(i).getUserParagraphMap().isEmpty()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   @Override
@@ -252,7 +244,12 @@ public final class ZeppelinNotes implements LocalNotes {
     }
     try {
       return unlessDamaged(
-          noteId, true, note -> !note.isRunning() && !note.haveRunningOrPendingParagraphs());
+          noteId,
+          true,
+          note ->
+              !note.isRunning()
+                  && !note.haveRunningOrPendingParagraphs()
+                  && !PersonalCopies.areRunning(note));
     } catch (IOException e) {
       logUnread(noteId, e);
       return false;

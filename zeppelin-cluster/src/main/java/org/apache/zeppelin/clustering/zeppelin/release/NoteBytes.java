@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import com.google.common.primitives.Bytes;
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +28,7 @@ import org.apache.zeppelin.notebook.Note;
 @TouchesZeppelin("be the storage of notes")
 public final class NoteBytes {
 
-  /** Up to 0.11. These fields are optional: without them, a save only needs more memory. */
+  /** Up to 0.11. Without these fields, a save needs more memory and has no personal copies. */
   private static final Optional<Field> GSON = field(Note.class, "GSON");
 
   /** Since 0.12. */
@@ -35,7 +36,7 @@ public final class NoteBytes {
 
   private NoteBytes() {}
 
-  /** Returns the same bytes as {@code note.toJson().getBytes(charset)}. */
+  /** Returns {@code note.toJson().getBytes(charset)}, with the {@link PersonalCopies}. */
   public static byte[] of(Note note, Charset charset) throws IOException {
     return of(note, charset, ClusterHooks.cluster());
   }
@@ -52,7 +53,12 @@ public final class NoteBytes {
     // As the hook in Note.toJson: no page may be halfway through a change.
     Runnable end = cluster == null ? () -> {} : cluster.notes().serializes(note);
     try (Writer writer = new BufferedWriter(new OutputStreamWriter(pieces, charset))) {
-      gson.get().toJson(note, writer);
+      Optional<JsonElement> personal = PersonalCopies.stored(note, gson.get());
+      if (personal.isPresent()) {
+        gson.get().toJson(personal.get(), writer);
+      } else {
+        gson.get().toJson(note, writer);
+      }
     } finally {
       end.run();
     }
@@ -60,7 +66,7 @@ public final class NoteBytes {
   }
 
   /** Empty for a subclass, which can have another {@code toJson}. */
-  private static Optional<Gson> gson(Note note) {
+  static Optional<Gson> gson(Note note) {
     return read(PARSER, note)
         .flatMap(parser -> read(field(parser.getClass(), "gson"), parser))
         .or(() -> read(GSON, note))

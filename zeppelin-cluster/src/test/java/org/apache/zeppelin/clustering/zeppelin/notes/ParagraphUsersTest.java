@@ -67,7 +67,7 @@ public class ParagraphUsersTest {
           "listener",
           "aborted",
           "exception",
-          // Personal results: a known limit in docs/design/notes.md.
+          // See PersonalCopiesTest.
           "userParagraphMap");
 
   private final Note note = new Note();
