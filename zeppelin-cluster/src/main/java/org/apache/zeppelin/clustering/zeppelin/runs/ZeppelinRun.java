@@ -215,6 +215,9 @@ final class ZeppelinRun implements LocalRun {
     page.forEach(
         (id, content) -> {
           Paragraph paragraph = note.getParagraph(id);
+          if (paragraph != null && isPersonal()) {
+            paragraph = paragraph.getUserParagraph(user.getUser());
+          }
           if (paragraph != null && !content.isIn(paragraph)) {
             unreached.put(id, content.applyForNow(paragraph));
           }
