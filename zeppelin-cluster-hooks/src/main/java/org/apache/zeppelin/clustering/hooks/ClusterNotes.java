@@ -11,6 +11,9 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 @TouchesZeppelin("name what woven code passes on")
 public interface ClusterNotes {
 
+  /** The field of a stored note that has the personalised paragraphs of all users. */
+  String PERSONAL_FIELD = "clusterPersonal";
+
   /** Adds a note to this server's list if another server has added it a moment ago. */
   void findNote(String noteId);
 

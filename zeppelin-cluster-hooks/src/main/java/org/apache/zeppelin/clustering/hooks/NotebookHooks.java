@@ -14,6 +14,7 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
@@ -54,11 +55,22 @@ final class NotebookHooks {
   static final class Parse {
     private Parse() {}
 
-    @Advice.OnMethodExit
-    static void exit(@Advice.Argument(1) String json, @Advice.Return Note note) {
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) String json,
+        @Advice.Return Note note,
+        @Advice.Thrown(readOnly = false) Throwable failure) {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
+      if (cluster != null && failure == null) {
         cluster.notes().parsed(note, json);
+      } else if (failure instanceof CorruptedNoteException
+          && cluster != null
+          && json != null
+          && json.contains(ClusterNotes.PERSONAL_FIELD)) {
+        // Zeppelin's message quotes the whole file to the user.
+        Exception cause = (Exception) failure.getCause();
+        failure = new CorruptedNoteException(noteId, "Fail to parse note json", cause);
       }
     }
   }

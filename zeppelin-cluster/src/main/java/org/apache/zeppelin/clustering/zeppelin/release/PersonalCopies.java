@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -33,7 +34,7 @@ public final class PersonalCopies {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(PersonalCopies.class);
 
-  private static final String FIELD = "clusterPersonal";
+  private static final String FIELD = ClusterNotes.PERSONAL_FIELD;
   private static final String USER = "copyOfUser";
 
   /** Index of an earlier copy with the same result. Users who only read a note share one. */
