@@ -55,7 +55,7 @@ public class LocalFilesIT {
     cluster.changeOption(2, "own", option -> option.addProperty("perUser", "isolated"));
     String note = cluster.note(1, "together");
     cluster.run(1, note, cluster.paragraph(1, note, "%common append /tmp/both a")).success();
-    String failing = cluster.paragraph(1, note, "%own append /tmp/both b\nthrow missing");
+    String failing = cluster.paragraph(1, note, "%own append /tmp/both b\ncat /tmp/missing");
     assertFalse(cluster.run(1, note, failing).text.contains(HINT));
     assertEquals("a\nb", cluster.script("run", "1", "cat /tmp/both").trim());
 
@@ -63,14 +63,15 @@ public class LocalFilesIT {
     String text = cluster.run(1, note, failing).text;
     assertTrue(
         text, text.contains(HINT + machine(2) + ", but interpreter common runs on " + machine(1)));
-    assertEquals("a", cluster.run(1, note, cluster.paragraph(1, note, "%own echo a")).success());
+    String other = cluster.run(1, note, cluster.paragraph(1, note, "%own throw typo")).text;
+    assertTrue(other, other.contains("typo") && !other.contains(HINT));
   }
 
   /** A scheduled run has the same kind of processes. */
   @Test
   public void isolatedRunsStayWithTheirFilesOrTheirErrorNamesTheMove() throws Exception {
     cluster.sampleSetting("nightly", Map.of(LABELS, "one"));
-    String note = cluster.note(1, "nightly", "%nightly append /tmp/state x\nthrow missing");
+    String note = cluster.note(1, "nightly", "%nightly append /tmp/state x\ncat /tmp/missing");
     assertFalse(runIsolated(note).contains(HINT));
 
     require("nightly", "two");

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
@@ -38,6 +39,14 @@ public final class Homes {
       ". Local files and installed packages stay on their machine. If a file is missing, keep it in"
           + " a folder that all machines share, or in HDFS or S3. Ask your administrator for this"
           + " folder, or to install a package on all machines.";
+
+  /** A shell's exit code counts, because a command can fail without a text, or in any language. */
+  private static final Pattern MISSING =
+      Pattern.compile(
+          "no ?such ?(file|table)|not[ _]?found(?!: (value|type) )|(not|n't) exist|ENOENT"
+              + "|(not|n't|unable to|failed to) (be )?(open|find|found|load|locate|access)"
+              + "|no (module|package|file)|ImportError|NoClassDef|ExitValue: ",
+          Pattern.CASE_INSENSITIVE);
 
   private final Metadata metadata;
 
@@ -104,7 +113,12 @@ public final class Homes {
     return machines;
   }
 
-  /** The text for a paragraph that has failed in the group; empty if all is on one machine. */
+  /** True if a missing file or package can be the cause of this error. */
+  public static boolean mayLackFile(String error) {
+    return MISSING.matcher(error).find();
+  }
+
+  /** The text for a paragraph that lacks a file in the group; empty if all is on one machine. */
   public Optional<String> hint(String group, Map<String, String> neighbours) {
     MetadataView view = metadata.local();
     ProcessEntry own = launched(view, group).map(Homes::process).orElse(null);
@@ -125,14 +139,30 @@ public final class Homes {
     if (!others.isEmpty()) {
       return Optional.of(HINT + machine + ", but interpreter " + others + REMEDY);
     }
-    String earlier =
-        machines(view, scope(own)).stream()
-            .filter(other -> !other.equals(machine))
-            .limit(MOST_NAMED)
-            .collect(Collectors.joining(", "));
-    return earlier.isEmpty() || !group.startsWith(own.getSettingName() + "-isolated-")
-        ? Optional.empty()
-        : Optional.of(HINT + machine + ", but earlier runs of this note used " + earlier + REMEDY);
+    boolean isolated = group.startsWith(own.getSettingName() + "-isolated-");
+    Optional<String> moved =
+        isolated ? except(machine, machines(view, scope(own)).stream()) : Optional.empty();
+    if (moved.isPresent()) {
+      return Optional.of(
+          HINT + machine + ", but earlier runs of this note used " + moved.get() + REMEDY);
+    }
+    // A scheduled note can read what its user has written in the usual processes.
+    Stream<String> scopes =
+        isolated
+            ? Stream.of(SHARED, own.getUserName())
+            : neighbours.entrySet().stream().map(Homes::scopeOfNeighbour).sorted();
+    // Only the first machine of each, so that the hint ends when the process returns there.
+    return except(machine, scopes.flatMap(scope -> machines(view, scope).stream().limit(1)))
+        .map(usual -> HINT + machine + ", but earlier paragraphs ran on " + usual + REMEDY);
+  }
+
+  /** The names of the other machines; empty if there is none. */
+  private static Optional<String> except(String machine, Stream<String> machines) {
+    return machines
+        .filter(other -> !other.equals(machine))
+        .distinct()
+        .limit(MOST_NAMED)
+        .reduce((first, next) -> first + ", " + next);
   }
 
   static boolean isHint(String text) {

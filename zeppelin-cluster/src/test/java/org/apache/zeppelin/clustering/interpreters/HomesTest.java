@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
@@ -88,6 +89,42 @@ public class HomesTest {
     String hint = homes.hint("sh-isolated-N-3", Map.of()).orElseThrow();
     assertTrue(hint, hint.contains("on machine b, but earlier runs of this note used a."));
     assertEquals("a", best(request("sh-isolated-N-4")));
+  }
+
+  @Test
+  public void aProcessAwayFromItsUsersFilesGetsAHintUntilItReturns() {
+    Map<String, String> alone = Map.of(PYTHON, "python");
+    run(PYTHON, "a:1");
+    run(PYTHON, "b:1");
+    String hint = homes.hint(PYTHON, alone).orElseThrow();
+    assertTrue(hint, hint.contains("on machine b, but earlier paragraphs ran on a."));
+    run("python-isolated-N-1", "b:1");
+    assertEquals(Optional.of(hint), homes.hint("python-isolated-N-1", Map.of()));
+    run(PYTHON, "a:1");
+    assertEquals(Optional.empty(), homes.hint(PYTHON, alone));
+  }
+
+  @Test
+  public void onlyErrorsThatAMissingFileCanCauseGetAHint() {
+    for (String error :
+        List.of(
+            "FileNotFoundError: [Errno 2] No such file or directory: 'a'",
+            "ModuleNotFoundError: No module named 'a'",
+            "java.nio.file.NoSuchFileException: a",
+            "AnalysisException: Path does not exist: file:/a",
+            "cannot open the connection",
+            "there is no package called 'a'",
+            "ExitValue: 1")) {
+      assertTrue(error, Homes.mayLackFile(error));
+    }
+    for (String error :
+        List.of(
+            "File <stdin>, line 1: KeyError: 1",
+            "NameError: name 'a' is not defined",
+            "<console>:1: error: not found: value a",
+            "Python was killed (SIGKILL)")) {
+      assertFalse(error, Homes.mayLackFile(error));
+    }
   }
 
   @Test

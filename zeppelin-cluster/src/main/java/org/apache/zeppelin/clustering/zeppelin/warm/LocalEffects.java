@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.warm;
 
 import java.util.Objects;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.Homes;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
@@ -34,12 +35,15 @@ public final class LocalEffects {
     }
   }
 
-  /** Adds a hint to an error if the files of the note may be on another machine. */
+  /** Adds a hint to an error if a file that it misses may be on another machine. */
   public void explain(
       Paragraph paragraph, RemoteInterpreter interpreter, InterpreterResult result) {
     if (result.code() == InterpreterResult.Code.ERROR
         && usesFiles(paragraph, interpreter)
-        && !paragraph.isAborted()) {
+        && !paragraph.isAborted()
+        && result.message().stream()
+            .filter(part -> part.getType() != InterpreterResult.Type.IMG)
+            .anyMatch(part -> Homes.mayLackFile(Objects.toString(part.getData(), "")))) {
       ManagedInterpreterGroup group = interpreter.getInterpreterGroup();
       cluster
           .homes()
