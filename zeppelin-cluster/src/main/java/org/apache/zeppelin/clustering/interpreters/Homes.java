@@ -77,11 +77,24 @@ public final class Homes {
     commands.add(
         EntryCommands.set(key, view.version(key), EntryValue.home(new HomeEntry(machines))));
     view.versions(Keys.HOME_PREFIX).entrySet().stream()
-        .filter(other -> !other.getKey().equals(scope))
+        .filter(other -> !other.getKey().equals(scope) && !other.getKey().equals(SHARED))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_SCOPES - 1)
         .forEach(old -> commands.add(EntryCommands.remove(Keys.HOME_PREFIX + old.getKey())));
     metadata.commit(commands);
+  }
+
+  /** Deletes the entries of a removed note. */
+  @SuppressWarnings("FutureReturnValueIgnored") // If the commit fails, newer entries displace them.
+  void forget(String noteId) {
+    List<Command> commands =
+        metadata.local().versions(Keys.HOME_PREFIX).keySet().stream()
+            .filter(scope -> scope.equals(noteId) || scope.endsWith("-" + noteId))
+            .map(scope -> EntryCommands.remove(Keys.HOME_PREFIX + scope))
+            .collect(Collectors.toList());
+    if (!commands.isEmpty()) {
+      metadata.commit(commands);
+    }
   }
 
   /**

@@ -53,6 +53,9 @@ final class RemovedNotes implements MetadataListener {
       } else {
         removed.add(noteId);
         metadata.local().list(ProcessCommands.key("")).forEach(this::look);
+        if (metadata.status().leading()) {
+          new Homes(metadata).forget(noteId);
+        }
       }
     } else if (key.startsWith(Keys.PROCESS_PREFIX) && !removed.isEmpty()) {
       after.ifPresent(this::look);

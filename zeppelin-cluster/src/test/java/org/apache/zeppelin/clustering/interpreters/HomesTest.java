@@ -128,6 +128,13 @@ public class HomesTest {
   }
 
   @Test
+  public void aRemovedNoteLeavesNoEntry() {
+    List.of(PYTHON, "r-ann-N", "sh-isolated-N-1", "r-MN").forEach(group -> run(group, "a:1"));
+    homes.forget("N");
+    assertEquals(Set.of("ann", "MN"), metadata.local().versions(Keys.HOME_PREFIX).keySet());
+  }
+
+  @Test
   public void clientSessionsAndProcessesWithoutAKnownMachineAreNotRecorded() {
     run("sh_1772330584000", "a:1");
     run(PYTHON, null);

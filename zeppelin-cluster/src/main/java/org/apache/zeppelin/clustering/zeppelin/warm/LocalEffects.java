@@ -31,7 +31,9 @@ public final class LocalEffects {
     if (usesFiles(paragraph, interpreter)) {
       String code = Objects.toString(paragraph.getText(), "");
       cluster.surroundings().mayChange(user(paragraph), paragraph.getNote().getId(), code);
-      cluster.homes().runsIn(interpreter.getInterpreterGroup().getId());
+      if (!paragraph.getNote().isRemoved()) {
+        cluster.homes().runsIn(interpreter.getInterpreterGroup().getId());
+      }
     }
   }
 
