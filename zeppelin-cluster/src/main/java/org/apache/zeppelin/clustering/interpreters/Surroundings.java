@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -129,14 +130,21 @@ public final class Surroundings {
     return outdated;
   }
 
-  /** A server that does not answer may have run the setup. */
+  /** A server that does not answer may have run the setup. One that is starting has not. */
   private boolean isOutdatedElsewhere(ProcessRef process, GroupRequest request) {
     AtomicBoolean unknown = new AtomicBoolean();
     RpcCall<Boolean> call =
         client -> client.isOutdated(process, request.runner(), request.noteId());
     Map<String, Boolean> answers =
         peers.callOthers(
-            metadata.serverId(), ANSWER_MILLIS, call, (server, e) -> unknown.set(true));
+            metadata.serverId(),
+            ANSWER_MILLIS,
+            call,
+            (server, e) -> {
+              if (!(e instanceof UnavailableException)) {
+                unknown.set(true);
+              }
+            });
     return unknown.get() || answers.containsValue(true);
   }
 }
