@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
@@ -93,7 +94,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     SettingReadiness.require(setting);
     libraries.renew(
         new ProcessRef(group.getId(), epoch),
-        setting.getDependencies().stream()
+        Stream.ofNullable(setting.getDependencies())
+            .flatMap(List::stream)
             .map(dependency -> Objects.toString(dependency.getGroupArtifactVersion(), ""))
             .collect(Collectors.toList()),
         Path.of(
