@@ -359,16 +359,20 @@ public class CronIT {
   }
 
   @Test
-  public void aCloneRunsAsTheUserWhoMadeIt() throws Exception {
+  public void aCloneHasNoScheduleUntilAUserSetsOne() throws Exception {
     RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
     String original = ann.note(1, "original", "%sample echo hi");
-    ann.post(1, "/notebook/cron/" + original, Map.of("cron", EVERY_PERIOD));
+    ann.post(1, "/notebook/cron/" + original, Map.of("cron", FAR_AWAY));
     String clone =
         bob.post(2, "/notebook/" + original, Map.of("name", "clone", "notePath", "/clone"))
             .getAsString();
     assertEquals("ann [\"admin\"]", userAndRoles(original));
-    ann.delete(1, "/notebook/cron/" + original);
-    awaitSchedule(clone, EVERY_PERIOD);
+    awaitSchedule(original, FAR_AWAY);
+    JsonObject config =
+        bob.get(3, "/notebook/" + clone).getAsJsonObject().getAsJsonObject("config");
+    assertFalse(config.toString(), config.has("cron") || config.has("cronExecutingUser"));
+
+    bob.post(2, "/notebook/cron/" + clone, Map.of("cron", EVERY_PERIOD));
     bob.await(
         "a run as bob",
         () -> bob.get(3, "/cluster/runs/" + clone).toString(),

@@ -36,7 +36,7 @@ public interface ClusterNotes {
 
   void saveNote(Note note, AuthenticationInfo subject) throws IOException;
 
-  /** Called before a note gets this configuration. Can change the user of its schedule. */
+  /** Called before a note gets this configuration. Can change the schedule in it. */
   void configures(Note note, Map<String, Object> config) throws IOException;
 
   /** Called before Zeppelin changes the name of a note in memory. */

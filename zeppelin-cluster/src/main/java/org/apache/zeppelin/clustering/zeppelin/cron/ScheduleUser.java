@@ -28,6 +28,11 @@ final class ScheduleUser {
         .allMatch(key -> Objects.equals(one.get(key), other.get(key)));
   }
 
+  /** Removes the expression with its user and roles. */
+  static void removeSchedule(Map<String, Object> config) {
+    Stream.of(CRON, USER, ROLES).forEach(config::remove);
+  }
+
   /** As {@link #assign}, but keeps another user that an administrator has named. */
   static void assignUnlessNamed(Map<String, Object> config, Requester login, String adminRole) {
     boolean namesOther = has(config, CRON) && has(config, USER) && !of(config).equals(login.user());

@@ -253,7 +253,8 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   }
 
   /**
-   * Sets the user of the schedule in a configuration, before a request gives it to a note.
+   * Sets the user of the schedule in a configuration, before a request gives it to a note. A clone
+   * gets no schedule: it would repeat the side effects of its original.
    *
    * @param config is changed
    * @param present the note that the request names, as it is in memory; empty if it is damaged
@@ -261,13 +262,13 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   @SuppressWarnings("ReferenceEquality") // Revisions and personalised copies equal their note.
   public void configures(
       Note note, Map<String, Object> config, Optional<Note> present, Requester login) {
-    if (!logins) {
-      return;
-    }
     if (!login.noteId().equals(note.getId())) {
       if (login.change() == Change.NEW_NOTE) {
-        ScheduleUser.assign(config, login);
+        ScheduleUser.removeSchedule(config);
       }
+      return;
+    }
+    if (!logins) {
       return;
     }
     Map<String, Object> before = present.map(Note::getConfig).orElse(Map.of());

@@ -189,11 +189,16 @@ public class ScheduledNotesTest {
   }
 
   @Test
-  public void anAdministratorMayNameAUserButACloneNamesNone() {
+  public void anAdministratorMayNameAUser() {
     assertEquals(config(SIX, "ann", "staff"), set(note, config(SIX, "ann", "staff"), "admin"));
     assertEquals(config(SIX, "bob", "admin"), set(note, config(SIX, "", "staff"), "admin"));
-    assertEquals(
-        config(FIVE, "bob", "admin"), set(note("clone", Map.of()), new HashMap<>(config), "admin"));
+  }
+
+  @Test
+  public void aCloneKeepsItsSettingsExceptTheSchedule() {
+    Map<String, Object> copy = new HashMap<>(config);
+    copy.put("looknfeel", "report");
+    assertEquals(Map.of("looknfeel", "report"), set(note("clone", Map.of()), copy, "admin"));
   }
 
   @Test
@@ -202,10 +207,11 @@ public class ScheduledNotesTest {
   }
 
   @Test
-  public void withoutLoginsTheNamedUserStays() {
+  public void withoutLoginsTheNamedUserStaysAndACloneHasNoSchedule() {
     when(services.settings().zeppelin().getShiroPath()).thenReturn("");
     scheduled.close();
     scheduled = new ScheduledNotes(services, zeppelin, notes, null, open, jobs, null);
     assertEquals(config(SIX, "ann", "staff"), set(note, config(SIX, "ann", "staff"), "guest"));
+    assertEquals(Map.of(), set(note("clone", Map.of()), new HashMap<>(config), "guest"));
   }
 }
