@@ -275,10 +275,20 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     // The REST calls for schedules change the note's own map. A personalised copy only shares it.
     boolean sets =
         config == before ? note == present.orElse(null) : !ScheduleUser.same(before, config);
-    if (sets) {
-      ScheduleUser.assignUnlessNamed(config, login, adminRole);
-      unpublished.put(note.getId(), new Object());
+    if (!sets) {
+      return;
     }
+    // Plain Zeppelin's REST API removes a schedule, but leaves its user in the note.
+    boolean hadSchedule =
+        config == before
+            ? jobs.differs(note.getId(), null)
+            : present.map(ZeppelinCron::cron).isPresent();
+    if (!hadSchedule && ScheduleUser.of(before).equals(ScheduleUser.of(config))) {
+      ScheduleUser.assign(config, login);
+    } else {
+      ScheduleUser.assignUnlessNamed(config, login, adminRole);
+    }
+    unpublished.put(note.getId(), new Object());
   }
 
   /** Called on each server when a note has a new path. Does not block. */

@@ -202,6 +202,19 @@ public class ScheduledNotesTest {
   }
 
   @Test
+  public void anAdministratorKeepsTheUserOfAScheduleButNotOfARemovedOne() {
+    assertEquals(config(SIX, "eve", "staff"), set(note, config(SIX, "eve", "staff"), "admin"));
+    assertEquals("REST", config(FIVE, "eve", "staff"), set(note, config, "admin"));
+
+    config.remove("cron");
+    jobs.unschedule(NOTE);
+    assertEquals(config(SIX, "ann", "staff"), set(note, config(SIX, "ann", "staff"), "admin"));
+    assertEquals(config(SIX, "bob", "admin"), set(note, config(SIX, "eve", "staff"), "admin"));
+    config.put("cron", SIX);
+    assertEquals("REST", config(SIX, "bob", "admin"), set(note, config, "admin"));
+  }
+
+  @Test
   public void aNoteWithoutAScheduleKeepsNoUser() {
     assertEquals(Map.of("cron", ""), set(note, config("", "ann", "admin"), "guest"));
   }
