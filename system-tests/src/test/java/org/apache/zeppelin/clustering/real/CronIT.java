@@ -289,6 +289,9 @@ public class CronIT {
     awaitFound("heron", edited, true);
     awaitFound("ostrich", removed, true);
     Scheduled scheduled = new Scheduled(1);
+    Scheduled trashed = new Scheduled(1);
+    trashed.schedule(1, FAR_AWAY);
+    trashed.moveToTrash();
     String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
     cluster.script("kill", "3");
     int logged = cluster.log(3).length();
@@ -317,6 +320,14 @@ public class CronIT {
       assertReadWithoutClaim(edited, paragraph);
     }
     ann.delete(1, "/notebook/cron/" + scheduled.id);
+
+    // With a shared storage, Zeppelin on server 3 has ignored this schedule at its start.
+    JsonObject restore = new JsonObject();
+    restore.addProperty("id", trashed.id);
+    try (Browser browser = Browser.connect(ann, 1)) {
+      browser.say("RESTORE_NOTE", restore);
+      awaitSchedule(trashed.id, FAR_AWAY);
+    }
   }
 
   @Test
