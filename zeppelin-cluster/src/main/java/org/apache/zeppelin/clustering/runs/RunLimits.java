@@ -16,6 +16,9 @@ public final class RunLimits {
   /** The local property of a paragraph that replaces both settings for its note. */
   public static final String NOTE_TIMEOUT = "runTimeoutSeconds";
 
+  /** Ends the reason of a late run that holds up its schedule. */
+  public static final String SKIPS = "Scheduled runs are skipped until this run ends.";
+
   /** The start of a process alone makes a frequent schedule skip firings. */
   private static final long OVERLAP_MILLIS = 30_000;
 
@@ -55,7 +58,7 @@ public final class RunLimits {
    */
   Optional<String> lateness(Run run, long ageMillis, BooleanSupplier skips) {
     if (ageMillis >= OVERLAP_MILLIS && skips.getAsBoolean()) {
-      return Optional.of("Scheduled runs are skipped until this run ends.");
+      return Optional.of(SKIPS);
     }
     return run.isUnattended() && overdueMillis > 0 && ageMillis >= overdueMillis
         ? Optional.of("The run has not ended after " + time(overdueMillis) + " (" + OVERDUE + ").")

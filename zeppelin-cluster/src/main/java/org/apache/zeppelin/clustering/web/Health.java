@@ -95,9 +95,11 @@ final class Health {
     String find = "Open the tab \"Runs\". For private notes, search the logs for \"Run is late\".";
     List<Statement> statements = new ArrayList<>();
     if (overdue > 0) {
+      // A warning makes 'status' fail, but a run that is only long can be healthy.
+      boolean skips = late.stream().anyMatch(run -> run.error().endsWith(RunLimits.SKIPS));
       statements.add(
           Statement.of(
-              Level.WARNING,
+              skips ? Level.WARNING : Level.INFO,
               Words.count(overdue, "run") + (overdue == 1 ? " is" : " are") + " overdue.",
               "A note cannot run again until its run ends.",
               find,

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.ServerView;
@@ -248,5 +249,13 @@ public class StatusApiTest {
     assertTrue(health, health.contains("1 run is overdue."));
     assertTrue(health, health.contains("1 scheduled run cannot start."));
     assertFalse(health, health.contains("All is well") || health.contains("hidden"));
+  }
+
+  @Test
+  public void aLongRunIsAWarningOnlyIfItHoldsUpASchedule() {
+    runs.delay(runs.next("long"), Run.Outcome.OVERDUE, "takes long");
+    assertEquals("info", first(status("ann", true), "health").get("level").getAsString());
+    runs.delay(runs.next("hanging"), Run.Outcome.OVERDUE, RunLimits.SKIPS);
+    assertEquals("warning", first(status("ann", true), "health").get("level").getAsString());
   }
 }
