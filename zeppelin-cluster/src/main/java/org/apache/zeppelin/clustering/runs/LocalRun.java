@@ -5,6 +5,7 @@ package org.apache.zeppelin.clustering.runs;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
@@ -43,8 +44,9 @@ public interface LocalRun {
    * Asks the process about a paragraph that a former driver may have sent.
    *
    * @param mark as given to {@link RunControl#sends}; not empty
+   * @param givesUp ends the wait for a silent machine
    */
-  Arrival arrival(String paragraphId, String mark);
+  Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp);
 
   /** Like {@link #execute}, but asks the process for the result that another server requested. */
   Step recover(String paragraphId, RunControl control);

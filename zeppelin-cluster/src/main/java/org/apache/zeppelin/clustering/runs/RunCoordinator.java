@@ -5,6 +5,7 @@ package org.apache.zeppelin.clustering.runs;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   // Accessed only by the timer.
   private Map<String, Integer> unchanged = Map.of();
   private Set<String> unlisted = Set.of();
+  private final Set<String> reported = new HashSet<>();
 
   private Watch watch;
 
@@ -115,7 +117,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     this.retryingWriter = retryingWriter;
     this.entries = new RunEntries(metadata, kept);
     this.limits = limits;
-    this.ages = new RunWatch(metadata, entries, limits, nanoTicker, this::reportLate);
+    this.ages = new RunWatch(metadata, entries, limits, nanoTicker);
   }
 
   /** Starts to follow the log. Call this before this server's session is opened. */
@@ -282,9 +284,15 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     tell(listeners, run);
   }
 
-  private void reportLate(Run run) {
-    LOGGER.warn("Run is late {} user={} reason=\"{}\"", run, run.user(), run.error());
-    tell(lateListeners, run);
+  private void reportLate() {
+    List<Run> late = ages.late();
+    reported.retainAll(late.stream().map(Run::id).collect(Collectors.toSet()));
+    for (Run run : late) {
+      if (isChosen(run.noteId()) && reported.add(run.id())) {
+        LOGGER.warn("Run is late {} user={} reason=\"{}\"", run, run.user(), run.error());
+        tell(lateListeners, run);
+      }
+    }
   }
 
   private static void tell(List<Consumer<Run>> all, Run run) {
@@ -302,8 +310,9 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     Map<String, Integer> counts = new HashMap<>();
     MetadataView view = metadata.local();
     Optional<String> session = servers.session();
-    ages.check(session.isPresent());
+    ages.check(noteId -> session.isPresent() && drives(noteId));
     if (session.isPresent()) {
+      reportLate();
       view.versions(RunEntries.STATE)
           .forEach(
               (noteId, version) -> {
@@ -511,16 +520,21 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** Records a firing that was due while its note was busy, with the reason. Does not block. */
   public void skipped(String noteId, long dueMillis) {
     Run.Builder firing = newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis);
-    if (ages.waitingFiring(noteId).filter(run -> run.dueMillis() != dueMillis).isPresent()) {
-      notStarted(
-          firing, Run.Outcome.SKIPPED, "The previous run had not started: " + RunWatch.NO_SLOT);
-    } else if (isRunning(noteId)) {
+    Optional<Run> queued = ages.waitingFiring(noteId).filter(run -> run.dueMillis() != dueMillis);
+    if (queued.isPresent()) {
+      String cause = ages.lacksSlot(queued.get()) ? ": " + RunWatch.NO_SLOT : "";
+      notStarted(firing, Run.Outcome.SKIPPED, "The previous run had not started" + cause);
+    } else if (isRunning(noteId)
+        || ages.takenFiring(noteId).filter(last -> last.getRunMillis() != dueMillis).isPresent()) {
       notStarted(firing, Run.Outcome.SKIPPED, "The note was still running");
     } else {
-      // There is no run that could be reported as overdue.
-      boolean again =
-          history(noteId).stream().limit(1).anyMatch(last -> last.error().equals(PARAGRAPH_RUNS));
-      notStarted(firing, again ? Run.Outcome.MISSED : Run.Outcome.SKIPPED, PARAGRAPH_RUNS);
+      // There is no run that could be overdue. One missed run stays until the note succeeds.
+      List<Run> before = history(noteId);
+      Predicate<Run> alike = run -> run.error().equals(PARAGRAPH_RUNS);
+      boolean second =
+          before.stream().limit(1).anyMatch(alike)
+              && Run.failures(before).limit(1).noneMatch(alike);
+      notStarted(firing, second ? Run.Outcome.MISSED : Run.Outcome.SKIPPED, PARAGRAPH_RUNS);
     }
   }
 
@@ -704,7 +718,10 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     listeners.add(ended);
   }
 
-  /** Adds a listener that one server calls once for each {@link #late} run. It must not block. */
+  /**
+   * Adds a listener that one server calls for each {@link #late} run. When servers come or go,
+   * another one can repeat the call. The listener must not block.
+   */
   public void addLateListener(Consumer<Run> listener) {
     lateListeners.add(listener);
   }

@@ -188,8 +188,13 @@ final class RunDriver implements RunControl {
 
   /** Returns the end of the sent paragraph; empty if it must be sent again. */
   private Optional<Step> recoverIfArrived() {
-    Arrival arrival = state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark);
+    Arrival arrival =
+        state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark, this::givesUp);
     LOGGER.info("Last paragraph checked {} arrival={}", state.run, arrival);
+    if (gaveUp && !left()) {
+      local.report(state.sent, timeoutError());
+      return Optional.of(new Step(Step.Kind.ABORTED, ""));
+    }
     if (arrival == Arrival.NEVER) {
       return Optional.empty();
     }
@@ -435,6 +440,7 @@ final class RunDriver implements RunControl {
   }
 
   private boolean commitState() {
+    state.ageMillis = Math.max(state.ageMillis, ageMillis.getAsLong());
     return change(() -> List.of(RunEntries.set(version, state, cancelled)));
   }
 
@@ -456,7 +462,7 @@ final class RunDriver implements RunControl {
         }
         Entry current = result.getCurrent();
         if (current != null && current.getKey().startsWith(RunEntries.STATE) && isOwn(current)) {
-          // A user has cancelled the run, or an attempt without an answer was applied.
+          // A cancel, a save of the age, or an attempt without an answer was applied.
           version = current.getVersion();
           cancelled |= RunEntries.cancelled(current);
         } else if (state.hasEnded() && entries.isInHistory(state.run)) {

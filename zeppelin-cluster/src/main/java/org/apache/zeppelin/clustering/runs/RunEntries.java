@@ -40,10 +40,6 @@ final class RunEntries {
   /** Followed by the ids of the note and the run. */
   private static final String ENDED = Keys.LOCK_PREFIX + "ran/";
 
-  /** Followed by the id of a run. Has its age, and whether it was reported as late. */
-  static final String AGE = Keys.LOCK_PREFIX + "run-age/";
-
-  private static final String REPORTED = "reported";
   private static final String CANCELLED = "cancelled";
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
@@ -78,18 +74,6 @@ final class RunEntries {
 
   static boolean cancelled(Entry entry) {
     return entry.getValue().getLock().getOwnerSession().equals(CANCELLED);
-  }
-
-  static long ageMillis(Entry age) {
-    return read(age, Long.class);
-  }
-
-  static boolean reported(Entry age) {
-    return age.getValue().getLock().getOwnerSession().equals(REPORTED);
-  }
-
-  static Command setAge(String runId, long version, long millis, boolean reported) {
-    return EntryCommands.set(AGE + runId, version, value(millis, reported ? REPORTED : ""));
   }
 
   /** The present run before the history, so that a run that ends meanwhile is not missed. */

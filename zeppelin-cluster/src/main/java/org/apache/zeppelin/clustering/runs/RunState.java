@@ -56,14 +56,22 @@ final class RunState {
   /** True if the run has failed, and starts again from its top. */
   boolean restarts;
 
+  /** The run is at least this old. Only a server that has started later needs this. */
+  long ageMillis;
+
   RunState(Run run) {
     this.run = run;
+  }
+
+  String lastServer() {
+    List<String> servers = run.continuedOn();
+    return servers.isEmpty() ? run.server() : servers.get(servers.size() - 1);
   }
 
   /** Gives the run to a driver on this server. */
   void takeOver(String token, String server) {
     List<String> servers = new ArrayList<>(run.continuedOn());
-    if (!server.equals(servers.isEmpty() ? run.server() : servers.get(servers.size() - 1))) {
+    if (!server.equals(lastServer())) {
       servers.add(server);
     }
     int from = Math.max(0, servers.size() - SERVERS);

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
@@ -78,6 +79,7 @@ public class RunCoordinatorTest {
   private volatile RunningProcess everyProcess;
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
+  private volatile int silentSeconds;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -167,7 +169,10 @@ public class RunCoordinatorTest {
     }
 
     @Override
-    public Arrival arrival(String paragraphId, String mark) {
+    public Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp) {
+      while (seconds.get() < silentSeconds && !givesUp.getAsBoolean()) {
+        seconds.incrementAndGet();
+      }
       return arrival;
     }
 
@@ -745,17 +750,11 @@ public class RunCoordinatorTest {
     servers.get(server).checkAll();
   }
 
-  /** Lets all servers check the runs, and returns when their commits are applied on server 0. */
   private void checkAt(int second) {
     seconds.set(second);
     for (int server = 0; server < NODES.size(); server++) {
       check(server);
     }
-    for (TestNode node : NODES) {
-      // The writes of a server are committed in their order.
-      Blocking.await(node.metadata.commit(List.of(EntryCommands.remove(Keys.note(note)))));
-    }
-    NODES.get(0).metadata.latest();
   }
 
   /** Other tests leave runs behind. */
@@ -798,13 +797,19 @@ public class RunCoordinatorTest {
   @Test
   public void theTimeLimitHoldsOnAnOwnerThatHasJustStarted() throws Exception {
     timeoutMillis = 100_000L;
-    abandon();
+    run(
+        new Paragraphs(2) {
+          @Override
+          Step result(String id) {
+            growOlder(100);
+            lost = true;
+            return Step.DONE;
+          }
+        });
     arrival = LocalRun.Arrival.ARRIVED;
-    check(1);
-    String age = RunEntries.AGE + own(servers.get(1).running()).get(0).id();
-    seconds.set(100);
-    check(1);
-    TestNodes.await("the age", () -> NODES.get(0).metadata.local().get(age).isPresent());
+    close();
+    servers.clear();
+    create();
     check(0);
 
     servers.get(0).resume(note);
@@ -814,8 +819,49 @@ public class RunCoordinatorTest {
         "The run has exceeded its time limit of 100 s (runTimeoutSeconds).",
         own(ended).get(0).error());
     assertEquals(List.of("p0"), sent);
+  }
+
+  /** Returns when the owner has saved the age of its run. */
+  private void growOlder(int second) {
+    checkAt(0);
+    checkAt(second);
+    RunEntries entries = new RunEntries(NODES.get(0).metadata, KEPT);
+    try {
+      TestNodes.await(
+          "the age", () -> RunEntries.state(entries.present(note).orElseThrow()).ageMillis > 0);
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  public void aRunGoesOnAfterItsAgeWasSaved() throws Exception {
+    Paragraphs slow =
+        new Paragraphs(2) {
+          @Override
+          Step result(String id) {
+            if (id.equals("p0")) {
+              growOlder(60);
+            }
+            return Step.DONE;
+          }
+        };
+    assertEquals(Run.Outcome.SUCCEEDED, run(slow).orElseThrow().outcome());
+    assertEquals(List.of("p0", "p1"), sent);
+  }
+
+  @Test
+  public void theTimeLimitEndsTheWaitForASilentMachine() throws Exception {
+    timeoutMillis = 100_000L;
+    silentSeconds = 600;
+    abandon();
     check(0);
-    TestNodes.await("the removal", () -> NODES.get(0).metadata.local().get(age).isEmpty());
+
+    servers.get(0).resume(note);
+
+    TestNodes.await("the end of the run", () -> !own(ended).isEmpty());
+    assertTrue(own(ended).get(0).error().contains("time limit of 100 s"));
+    assertEquals(110, seconds.get());
   }
 
   @Test
@@ -826,7 +872,6 @@ public class RunCoordinatorTest {
     assertEquals(List.of(), own(servers.get(0).late()));
 
     checkAt(3_600);
-    TestNodes.await("the report", () -> !own(reported).isEmpty());
     checkAt(4_000);
 
     assertEquals(1, own(reported).size());
@@ -861,13 +906,13 @@ public class RunCoordinatorTest {
     Command take = EntryCommands.set(Keys.firing(note), 0, EntryValue.firing(taken));
     Blocking.await(node.metadata.commit(List.of(take)));
     checkAt(0);
-    assertTrue(skip(2_000).error().contains("cron.runs.max"));
+    assertEquals("The previous run had not started", skip(2_000).error());
     checkAt(29);
+    assertTrue(skip(3_000).error().contains("cron.runs.max"));
     assertEquals(1, own(servers.get(1).waiting()).size());
     assertEquals(List.of(), own(servers.get(1).late()));
 
     checkAt(30);
-    TestNodes.await("the report", () -> !own(reported).isEmpty());
     assertEquals(Run.Outcome.WAITING, own(reported).get(0).outcome());
 
     RunCoordinator owner = servers.get(0);
@@ -881,5 +926,6 @@ public class RunCoordinatorTest {
   public void aSingleParagraphThatHoldsUpTwoFiringsMakesTheScheduleFail() throws Exception {
     assertEquals(Run.Outcome.SKIPPED, skip(1_000).outcome());
     assertEquals(Run.Outcome.MISSED, skip(2_000).outcome());
+    assertEquals("reported once", Run.Outcome.SKIPPED, skip(3_000).outcome());
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
@@ -147,7 +148,7 @@ final class SimulatedRuns implements LocalRuns {
     }
 
     @Override
-    public Arrival arrival(String paragraph, String mark) {
+    public Arrival arrival(String paragraph, String mark, BooleanSupplier givesUp) {
       return promises.arrival(mark);
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
@@ -402,9 +403,11 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public Arrival arrival(String paragraphId, String mark) {
+  public Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp) {
     Paragraph paragraph = note.getParagraph(paragraphId);
-    Arrival arrival = marks.arrival(paragraphId, mark, paragraph, this::lost);
+    Arrival arrival =
+        marks.arrival(paragraphId, mark, paragraph, () -> lost() || givesUp.getAsBoolean());
+    gaveUp = givesUp.getAsBoolean();
     // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
     if (arrival == Arrival.NEVER
         && paragraph != null
@@ -498,6 +501,13 @@ final class ZeppelinRun implements LocalRun {
   @Override
   public void stopProcesses() {
     if (gaveUp) {
+      // A process cannot be stopped before it has started, and would then outlive the run.
+      while (runs.isStarting(note.getId(), setup.startTime)) {
+        if (lost() || Thread.currentThread().isInterrupted()) {
+          return;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS));
+      }
       // Zeppelin would first close the interpreters, which can wait for the paragraph.
       runs.stopProcesses(note.getId(), setup.startTime);
     }

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
@@ -328,7 +329,7 @@ public final class ZeppelinRuns implements LocalRuns {
     if (run.trigger() == Run.Trigger.SCHEDULE) {
       String due = startTime(run.dueMillis());
       if (services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet().stream()
-          .anyMatch(group -> group.endsWith("-isolated-" + run.noteId() + "-" + due))) {
+          .anyMatch(group -> group.endsWith(groupEnding(run.noteId(), due)))) {
         return due;
       }
     }
@@ -605,7 +606,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   @Override
   public void stopProcesses(String noteId, String isolation) {
-    String ending = "-isolated-" + noteId + "-" + isolation;
+    String ending = groupEnding(noteId, isolation);
     for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
       try {
         if (group.endsWith(ending)) {
@@ -615,6 +616,17 @@ public final class ZeppelinRuns implements LocalRuns {
         LOGGER.warn("Process of a run not stopped group={}", group, e);
       }
     }
+  }
+
+  /** True while a process that belongs only to this run starts, or waits for room. */
+  boolean isStarting(String noteId, String isolation) {
+    return services.metadata().local().list(Keys.PROCESS_PREFIX).stream()
+        .filter(entry -> entry.getKey().endsWith(groupEnding(noteId, isolation)))
+        .anyMatch(entry -> entry.getValue().getProcess().getState() == ProcessState.STARTING);
+  }
+
+  private static String groupEnding(String noteId, String isolation) {
+    return "-isolated-" + noteId + "-" + isolation;
   }
 
   boolean hasProcess(String group) {

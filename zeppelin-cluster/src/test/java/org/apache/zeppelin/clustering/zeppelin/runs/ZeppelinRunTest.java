@@ -6,10 +6,15 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -34,8 +39,26 @@ public class ZeppelinRunTest {
     ZeppelinRun run =
         new ZeppelinRun(runs, note, null, null, new RunSetup(RunSetup.Mode.NOTE), false);
 
-    assertEquals(Arrival.NEVER, run.arrival("p", marks.next(null)));
+    assertEquals(Arrival.NEVER, run.arrival("p", marks.next(null), () -> false));
     assertEquals(Job.Status.ABORT, paragraph.getStatus());
+  }
+
+  @Test
+  public void aRunThatGivesUpStopsAProcessThatWasStillStarting() {
+    SendMarks marks = new SendMarks(null, null, null);
+    ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    when(runs.newMarks()).thenReturn(marks);
+    AtomicInteger checksLeft = new AtomicInteger(2);
+    when(runs.isStarting(any(), any())).then(call -> checksLeft.decrementAndGet() > 0);
+    List<Integer> stops = new ArrayList<>();
+    doAnswer(call -> stops.add(checksLeft.get())).when(runs).stopProcesses(any(), any());
+    ZeppelinRun run =
+        new ZeppelinRun(runs, mock(Note.class), null, null, new RunSetup(RunSetup.Mode.NOTE), true);
+    run.arrival("p", marks.next(null), () -> true);
+
+    run.stopProcesses();
+
+    assertEquals(Integer.valueOf(0), stops.get(0));
   }
 
   @Test
