@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.chaos;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HealthClients {
 
   private static final long PAUSE_MILLIS = 1_000;
+  private static final String LATE_RUNS = ".* runs? (is overdue|are overdue|cannot start)\\.";
 
   /** One user retries soon, so that a lost request is no outage. */
   private static final int RETRY_SECONDS = 2;
@@ -72,7 +74,7 @@ final class HealthClients {
     return path + "/" + added.body().getAsString();
   }
 
-  /** Returns the level of the most urgent statement; empty without an answer. */
+  /** Returns the level of the cluster; empty without an answer. */
   private String level(int server) throws InterruptedException {
     Api.Answer answer = api.call(server, "GET", "/cluster/status", null, CALL_SECONDS);
     if (!answer.ok()) {
@@ -84,7 +86,18 @@ final class HealthClients {
     String level = first.get("level").getAsString();
     String title = first.get("title").getAsString().replaceAll("[0-9]+([.:][0-9]+)*", "N");
     findings.count("health, " + level + ": " + title);
-    return level;
+    return levelWithoutLateRuns(health);
+  }
+
+  /** A warning about late runs does not report an outage. */
+  static String levelWithoutLateRuns(JsonArray health) {
+    for (JsonElement each : health) {
+      JsonObject statement = each.getAsJsonObject();
+      if (!statement.get("title").getAsString().matches(LATE_RUNS)) {
+        return statement.get("level").getAsString();
+      }
+    }
+    return "ok";
   }
 
   void check(Disturbances faults) {

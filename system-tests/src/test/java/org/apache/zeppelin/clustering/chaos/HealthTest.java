@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.chaos;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.time.Instant;
 import org.junit.Test;
@@ -40,5 +42,19 @@ public class HealthTest {
   public void reportsFromBeforeTheLossOfTheDiskDoNotCount() {
     assertFalse(hasNotes("09:00:00", "10:00:01", true, 0));
     assertFalse(hasNotes("10:00:05", "09:59:59", true, 0));
+  }
+
+  @Test
+  public void lateRunsHideNoOutage() {
+    assertEquals("ok", levelOfWarnings("1 run is overdue.", "2 scheduled runs cannot start."));
+    assertEquals("warning", levelOfWarnings("2 runs are overdue.", "host2 does not answer."));
+  }
+
+  private static String levelOfWarnings(String... titles) {
+    JsonArray health = new JsonArray();
+    for (String title : titles) {
+      health.add(new Gson().fromJson("{level:'warning',title:'" + title + "'}", JsonObject.class));
+    }
+    return HealthClients.levelWithoutLateRuns(health);
   }
 }
