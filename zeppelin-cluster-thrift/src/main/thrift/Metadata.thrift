@@ -172,12 +172,14 @@ struct LoginEntry {
 struct TokenEntry {
   /** What its user has called it. */
   1: required string name,
-  /** As in the login that created it. The realm is empty if no realm can look up the name. */
+  /** As in the login that created it. If that had objects, only the name, with an empty realm. */
   2: required list<LoginPrincipal> principals,
   3: required i64 createdMillis,
   4: required i64 expiresMillis,
   /** Names the last recovery of the cluster before the creation; empty if there was none. */
-  5: required string recovery
+  5: required string recovery,
+  /** False if the first principal of the login was an object, as with PAM. */
+  6: required bool textPrincipal
 }
 
 /** Key `ticket/<user>`. No server writes it; each deletes what it finds. */

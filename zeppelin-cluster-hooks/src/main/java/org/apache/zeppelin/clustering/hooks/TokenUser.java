@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
-import java.util.Optional;
 import java.util.Set;
 import org.apache.shiro.subject.PrincipalCollection;
 
@@ -14,13 +13,12 @@ public final class TokenUser {
   private final String tokenId;
   private final String name;
   private final PrincipalCollection principals;
-  private final Optional<Set<String>> roles;
+  private final Set<String> roles;
 
   /** Marks the Shiro subject of a request with a token. It gets no ticket and no further token. */
   public interface Restricted {}
 
-  public TokenUser(
-      String tokenId, String name, PrincipalCollection principals, Optional<Set<String>> roles) {
+  public TokenUser(String tokenId, String name, PrincipalCollection principals, Set<String> roles) {
     this.tokenId = tokenId;
     this.name = name;
     this.principals = principals;
@@ -41,8 +39,8 @@ public final class TokenUser {
     return principals;
   }
 
-  /** Present only if no realm can look up the roles by the principals. */
-  public Optional<Set<String>> roles() {
+  /** The roles of the user's present logins that no realm can look up by the name. */
+  public Set<String> roles() {
     return roles;
   }
 }

@@ -38,7 +38,8 @@ final class TokenSubject extends WebDelegatingSubject implements TokenUser.Restr
 
   @Override
   public boolean hasRole(String role) {
-    return user.roles().isPresent() ? user.roles().get().contains(role) : super.hasRole(role);
+    // A realm whose principals are objects may expect its own class.
+    return user.roles().contains(role) || (getPrincipal() instanceof String && super.hasRole(role));
   }
 
   @Override

@@ -2,11 +2,13 @@
 package org.apache.zeppelin.clustering.login;
 
 import com.google.common.io.BaseEncoding;
+import java.security.Principal;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -128,8 +130,9 @@ public final class ApiTokens {
     String secret = TokenUser.PREFIX + HEX.encode(bytes);
     String key = key(secret);
     long now = wallClockMillis.getAsLong();
-    TokenEntry token =
-        new TokenEntry(name, principals, now, now + TimeUnit.DAYS.toMillis(lifetime), recovery());
+    long expires = now + TimeUnit.DAYS.toMillis(lifetime);
+    boolean text = who.getPrimaryPrincipal() instanceof String;
+    TokenEntry token = new TokenEntry(name, principals, now, expires, recovery(), text);
     if (!entries.compareAndSet(key, 0, EntryValue.token(token))) {
       throw new RefusedException("it has the digest of an existing one. Try again");
     }
@@ -184,15 +187,17 @@ public final class ApiTokens {
   }
 
   private TokenUser user(Entry entry) {
-    List<LoginPrincipal> names = entry.getValue().getToken().getPrincipals();
+    TokenEntry token = entry.getValue().getToken();
+    List<LoginPrincipal> names = token.getPrincipals();
     SimplePrincipalCollection principals = new SimplePrincipalCollection();
-    names.forEach(principal -> principals.add(principal.getName(), principal.getRealm()));
+    for (LoginPrincipal each : names) {
+      // Zeppelin's filter anyofrolesuser[admin] admits the text "admin", but no object of that name.
+      Principal object = each::getName;
+      principals.add(token.isTextPrincipal() ? each.getName() : object, each.getRealm());
+    }
     String user = users.userOf(names);
-    return new TokenUser(
-        id(entry.getKey()),
-        user,
-        principals,
-        names.get(0).getRealm().isEmpty() ? Optional.of(users.keptRoles(user)) : Optional.empty());
+    Set<String> roles = names.get(0).getRealm().isEmpty() ? users.keptRoles(user) : Set.of();
+    return new TokenUser(id(entry.getKey()), user, principals, roles);
   }
 
   /** Returns the tokens of the selected users, the oldest first. */

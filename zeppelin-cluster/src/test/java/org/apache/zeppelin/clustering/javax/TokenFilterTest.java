@@ -9,12 +9,19 @@ import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import javax.servlet.FilterChain;
 import javax.servlet.ServletOutputStream;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
+import org.apache.shiro.mgt.DefaultSecurityManager;
+import org.apache.shiro.realm.SimpleAccountRealm;
+import org.apache.shiro.subject.SimplePrincipalCollection;
+import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.junit.Test;
 
 /** The cases that the tests on real servers do not have. */
@@ -62,6 +69,22 @@ public class TokenFilterTest {
     send("bearer zct_1");
     verify(response).setStatus(503);
     verifyNoMoreInteractions(chain);
+  }
+
+  @Test
+  public void rolesComeFromTheProviderAndFromOtherRealms() {
+    SimpleAccountRealm directory = new SimpleAccountRealm("directory");
+    directory.addAccount("ann", "spring", "staff");
+    TokenUser ann =
+        new TokenUser("1", "ann", new SimplePrincipalCollection("ann", ""), Set.of("analysts"));
+    ThreadContext.bind(new DefaultSecurityManager(directory));
+    try {
+      TokenSubject subject = new TokenSubject(ann, mock(HttpServletRequest.class), response);
+      assertTrue(subject.hasAllRoles(List.of("analysts", "staff")));
+      assertFalse(subject.hasAllRoles(List.of("analysts", "admin")));
+    } finally {
+      ThreadContext.remove();
+    }
   }
 
   @Test

@@ -119,7 +119,7 @@ public class ApiTokensTest {
     TokenUser user = second.tokens().userOf(created.secret).orElseThrow();
     assertEquals("ann", user.name());
     assertEquals(new SimplePrincipalCollection("Ann", "ini"), user.principals());
-    assertEquals(Optional.empty(), user.roles());
+    assertEquals(Set.of(), user.roles());
     assertEquals("the owner of a note looks up this name", "Ann", second.spelled("ann"));
     assertEquals(index, log.state().index());
     String random = created.secret.substring(TokenUser.PREFIX.length());
@@ -203,10 +203,20 @@ public class ApiTokensTest {
     Principal ann = () -> "ann";
     String secret = create(ann).secret;
     log.commit(List.of(EntryCommands.remove(LOGIN)));
-    assertEquals(Optional.of(Set.of()), second.tokens().userOf(secret).orElseThrow().roles());
+    assertEquals(Set.of(), second.tokens().userOf(secret).orElseThrow().roles());
     logIn("guest");
-    assertEquals(
-        Optional.of(Set.of("guest")), second.tokens().userOf(secret).orElseThrow().roles());
+    assertEquals(Set.of("guest"), second.tokens().userOf(secret).orElseThrow().roles());
+  }
+
+  /** PAM's realm gives an object. That of pac4j gives a text and an object. */
+  @Test
+  public void thePrincipalIsATextOnlyIfThatOfTheLoginWas() {
+    raise(Format.RECORDS);
+    Principal admin = () -> "admin";
+    TokenUser pam = second.tokens().userOf(create(admin).secret).orElseThrow();
+    assertEquals("admin", ((Principal) pam.principals().getPrimaryPrincipal()).getName());
+    TokenUser pac4j = second.tokens().userOf(create(List.of("admin", admin)).secret).orElseThrow();
+    assertEquals("admin", pac4j.principals().getPrimaryPrincipal());
   }
 
   @Test
