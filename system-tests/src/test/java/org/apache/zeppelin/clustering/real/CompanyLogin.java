@@ -202,6 +202,7 @@ public abstract class CompanyLogin {
       expect(403, analyst.send("DELETE", url, "/notebook/" + note, ""));
       assertEquals(403, admin.status(url, "/security/ticket"));
     }
+    expect(404, admin.send("DELETE", front, "/cluster/tokens/" + admin.secret, ""));
     List<String> lines = auditLines();
     for (String action : List.of("token.create", "token.use")) {
       assertTrue(

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
  * The fields of one action, and their form in the log: a JSON object in printable ASCII, of limited
@@ -19,6 +21,9 @@ public final class AuditLine {
 
   static final int MAX_CHARACTERS = 256;
   static final int MAX_ELEMENTS = 50;
+
+  /** A user can send an API token by mistake in place of its id, or as a name. */
+  private static final Pattern TOKEN = Pattern.compile(TokenUser.PREFIX + "[0-9a-f]{64}");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
@@ -98,7 +103,8 @@ public final class AuditLine {
    * Escapes more than JSON requires: terminals and editors interpret some characters beyond ASCII,
    * and some logging libraries replace expressions that begin with a dollar sign.
    */
-  private static String quoted(String text) {
+  private static String quoted(String given) {
+    String text = TOKEN.matcher(given).replaceAll(TokenUser.PREFIX + "...");
     int end = Math.min(text.length(), MAX_CHARACTERS);
     if (end < text.length() && Character.isHighSurrogate(text.charAt(end - 1))) {
       end--;

@@ -182,6 +182,16 @@ public class CallAuditTest {
   }
 
   @Test
+  public void aTokenInTheWrongPlaceIsNotLogged() throws IOException {
+    String token = "zct_" + "0f".repeat(32);
+    passed("DELETE", "cluster/tokens/" + token, "").answered(404, false);
+    begin("POST", "login").loginRefused(token, "Unknown");
+    assertLines(
+        "ann token.revoke failed DELETE cluster/tokens/zct_... zct_... 404",
+        "zct_... login refused POST login Unknown");
+  }
+
+  @Test
   public void theIdOfATokenConnectsItsLines() throws IOException {
     CallAudit creation = passed("POST", "cluster/tokens", "{'name':'ci','days':7}");
     creation.tokenCreated("T");
