@@ -72,9 +72,7 @@ final class TokenFilter extends AbstractFilter {
       return;
     }
     if (!(shiro.getFilterChainResolver() instanceof PathMatchingFilterChainResolver)) {
-      LOGGER.warn(
-          "API tokens are not accepted: shiro.ini has no section [urls], or its own"
-              + " filterChainResolver");
+      LOGGER.warn("API tokens are not accepted: shiro.ini sets its own filterChainResolver");
       return;
     }
     FilterChainManager rules =
