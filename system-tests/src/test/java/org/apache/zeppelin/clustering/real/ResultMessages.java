@@ -4,16 +4,19 @@ package org.apache.zeppelin.clustering.real;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.util.regex.Pattern;
 
 /**
- * Separates the output of a paragraph from the message that a cluster adds to the first result
- * after the end of a process. A result is the JSON with the fields {@code code} and {@code msg}.
+ * Separates the output of a paragraph from the messages that a cluster appends: the hint about
+ * machines, and then the reason for a new process. A result is the JSON with the fields {@code
+ * code} and {@code msg}.
  */
 public final class ResultMessages {
 
   private static final Pattern AFRESH =
       Pattern.compile("Interpreter \\S+ has started afresh, without its earlier variables\\. .*");
+  private static final Pattern HINT = Pattern.compile("This paragraph ran on machine \\S+, but .*");
 
   private ResultMessages() {}
 
@@ -26,24 +29,43 @@ public final class ResultMessages {
     if (!afresh(result).isEmpty()) {
       output.remove(output.size() - 1);
     }
+    if (!hint(result).isEmpty()) {
+      output.remove(output.size() - 1);
+    }
     return output;
   }
 
-  /** The added message; empty if there is none, or if the object is no result. */
-  public static String afresh(JsonObject result) {
-    JsonElement all = result.get("msg");
-    if (!(all instanceof JsonArray) || all.getAsJsonArray().size() == 0) {
-      return "";
-    }
-    JsonElement last =
-        all.getAsJsonArray().get(all.getAsJsonArray().size() - 1).getAsJsonObject().get("data");
-    return last != null && AFRESH.matcher(last.getAsString()).matches() ? last.getAsString() : "";
+  /** True if the object is a result with a message of the cluster. */
+  public static boolean hasAdded(JsonObject result) {
+    return !afresh(result).isEmpty() || !hint(result).isEmpty();
   }
 
-  /** Removes the added message from the result of the paragraph, and returns the paragraph. */
+  /** The reason for a new process; empty if there is none, or if the object is no result. */
+  public static String afresh(JsonObject result) {
+    return fromEnd(result, 1, AFRESH);
+  }
+
+  /** The hint that files may be on another machine; empty unless the result is an error with it. */
+  static String hint(JsonObject result) {
+    return new JsonPrimitive("ERROR").equals(result.get("code"))
+        ? fromEnd(result, afresh(result).isEmpty() ? 1 : 2, HINT)
+        : "";
+  }
+
+  private static String fromEnd(JsonObject result, int position, Pattern pattern) {
+    JsonElement all = result.get("msg");
+    if (!(all instanceof JsonArray) || all.getAsJsonArray().size() < position) {
+      return "";
+    }
+    JsonArray messages = all.getAsJsonArray();
+    JsonElement data = messages.get(messages.size() - position).getAsJsonObject().get("data");
+    return data != null && pattern.matcher(data.getAsString()).matches() ? data.getAsString() : "";
+  }
+
+  /** Removes the added messages from the result of the paragraph, and returns the paragraph. */
   static JsonObject withOutputOnly(JsonObject paragraph) {
     JsonObject result = paragraph.getAsJsonObject("results");
-    if (result != null && !afresh(result).isEmpty()) {
+    if (result != null && hasAdded(result)) {
       result.add("msg", output(result));
     }
     return paragraph;

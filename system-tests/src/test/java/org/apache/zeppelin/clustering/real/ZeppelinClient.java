@@ -74,6 +74,7 @@ class ZeppelinClient extends RestClient {
     for (JsonElement message : ResultMessages.output(body)) {
       text.append(message.getAsJsonObject().get("data").getAsString());
     }
+    text.append(ResultMessages.hint(body));
     return new Outcome(
         body.get("code").getAsString(), text.toString(), ResultMessages.afresh(body), logs);
   }

@@ -70,8 +70,8 @@ final class Normaliser {
     for (Map.Entry<String, JsonElement> entry : object.entrySet()) {
       sorted.put(entry.getKey(), entry.getValue());
     }
-    // A plain Zeppelin does not say why variables are lost.
-    if (!ResultMessages.afresh(object).isEmpty()) {
+    // A plain Zeppelin does not say why variables are lost, or on which machine files are.
+    if (ResultMessages.hasAdded(object)) {
       sorted.put("msg", ResultMessages.output(object));
     }
     if (Rules.isCancelled(object)) {

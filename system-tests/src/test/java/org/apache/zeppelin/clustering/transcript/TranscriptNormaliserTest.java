@@ -32,6 +32,18 @@ public class TranscriptNormaliserTest {
   }
 
   @Test
+  public void theHintAboutMachinesIsIgnoredOnlyInAnError() {
+    String hint = ",{'data':'This paragraph ran on machine a, but interpreter sh runs on b.'}";
+    String reason =
+        ",{'data':'Interpreter a has started afresh, without its earlier variables. Why.'}";
+    String error = "{'code':'ERROR','msg':[{'data':'1'}";
+    assertEquals(error + "]}", normal(error + hint + "]}"));
+    assertEquals(error + "]}", normal(error + hint + reason + "]}"));
+    String success = "{'code':'SUCCESS','msg':[{'data':'1'}" + hint + "]}";
+    assertEquals(success, normal(success));
+  }
+
+  @Test
   public void idsAreNumberedByFirstAppearance() {
     assertEquals(
         "['<note-1>','<note-2>','<note-1>']", normal("['2N9RHNPDZ','2N855HP7C','2N9RHNPDZ']"));
