@@ -8,12 +8,19 @@ import java.util.List;
 enum Intended {
   /** {@link Normaliser} removes the message. */
   AFRESH("After the end of an interpreter process, the next result"),
+  /** {@link Normaliser} removes the message. */
+  OTHER_MACHINE("This paragraph ran on machine"),
+  /** {@link Player} restarts only servers of the cluster, and changes no roles. */
+  LAST_USER("A paragraph keeps its last user"),
+  /** In a {@link Sequence}, users restore only single notes that they own. */
+  OWN_TRASH("affects only the user's own notes"),
   /** {@link Sequence} ends after the move of a folder. */
   MERGED_FOLDERS("Folders that get the same path are merged"),
   /** {@link Sequence} restores no revision of a former path. */
   KEPT_REVISIONS("a note keeps its revisions when it is moved"),
   /** {@link Player#observe} expects the schedule of the note. */
   RESTORED_SCHEDULE("Restoring a revision also applies its schedule"),
+  /** {@link Player#observe} expects the user after the step that sets the schedule. */
   SCHEDULE_USER("A schedule runs as the user who has set it");
 
   /** Words of the entry in the list of differences. */

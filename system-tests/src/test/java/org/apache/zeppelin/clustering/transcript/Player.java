@@ -147,6 +147,12 @@ final class Player {
     JsonObject seen = Json.object("path", site.entry(server(), "/notebook", id).get("path"));
     if (step.operation != Operation.TRASH && step.operation != Operation.TRASH_SCRATCH) {
       JsonObject note = send("GET", "/notebook/" + id, null).getAsJsonObject();
+      // The value that the cluster must have. An administrator can keep the former user.
+      if (!site.isCluster()
+          && step.operation == Operation.SCHEDULE
+          && !step.user.equals(Sequence.ADMIN)) {
+        note.getAsJsonObject("config").addProperty("cronExecutingUser", step.user);
+      }
       seen.add("note", note);
       JsonArray schedules = new JsonArray();
       for (int server = 1; server <= Sequence.SERVERS; server++) {

@@ -21,6 +21,9 @@ final class Sequences implements AutoCloseable {
       List.of(
           // As by default, processes load their dependencies from the folder of the downloads.
           "zeppelin.dep.localrepo=/var/lib/zeppelin/local-repo",
+          // At each run, the job manager reads the notes of earlier sequences. A plain Zeppelin has
+          // lost some of them, and the others displace the present notes from its cache.
+          "zeppelin.jobmanager.enable=false",
           "zeppelin.cluster.note.idle.ms=1000",
           // The results must not depend on the size and the load of this host.
           "zeppelin.cluster.placement.threshold.together=1",
