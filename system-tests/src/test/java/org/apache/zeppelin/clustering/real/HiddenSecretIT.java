@@ -135,7 +135,7 @@ public class HiddenSecretIT {
 
   @Test
   public void aConfParagraphSetsPropertiesButNoVariables() throws Exception {
-    ann.sampleSetting("tuned", Map.of("TZ", "UTC"));
+    ann.sampleSetting("tuned", Map.of("TZ", "UTC", "SCRATCH", "/tmp/#{user}/#{noteId}"));
     ann.run(1, "%tuned.conf\nTZ Asia/Tokyo").success();
     assertContains("may not set TZ", ann.run(1, "%tuned pid").text);
     ann.put(1, "/interpreter/setting/restart/tuned", null);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 
 /**
@@ -20,12 +21,18 @@ final class ConfEnvironment {
 
   private ConfEnvironment() {}
 
-  /** Fails if the requested properties add or change an environment variable or the launcher. */
-  static void requireUnchanged(Map<String, String> ofSetting, Map<String, String> requested)
+  /**
+   * Fails if the requested properties add or change an environment variable or the launcher.
+   *
+   * @param user for whom the process starts
+   */
+  static void requireUnchanged(
+      Map<String, String> ofSetting, Map<String, String> requested, String user)
       throws IOException {
     String names =
         PropertyDiffs.between(ofSetting, requested).getChanged().keySet().stream()
             .filter(RESERVED.asMatchPredicate())
+            .filter(name -> !isFilledIn(ofSetting.get(name), requested.get(name), user))
             .sorted()
             .collect(Collectors.joining(", "));
     if (!names.isEmpty()) {
@@ -36,5 +43,19 @@ final class ConfEnvironment {
               + " the paragraph, and restart the interpreter. An administrator can add it to the"
               + " interpreter setting");
     }
+  }
+
+  /**
+   * Each {@code %conf} paragraph fills in the placeholders of all properties; {@code #{user}}
+   * usually becomes empty. {@code #{noteName}} is not accepted, because users choose its value.
+   *
+   * @param template the value in the setting, or null
+   */
+  private static boolean isFilledIn(String template, String value, String user) {
+    return template != null
+        && Stream.of("", user)
+            .map(name -> template.replace("#{user}", name))
+            .map(text -> Pattern.quote(text).replace("#{noteId}", "\\E[0-9A-Z]+\\Q"))
+            .anyMatch(value::matches);
   }
 }

@@ -102,7 +102,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
             setting.getConf().getAbsoluteDir(ConfVars.ZEPPELIN_DEP_LOCALREPO), setting.getId()));
     Map<String, String> ofSetting = InterpreterProcessProvider.strings(setting.getJavaProperties());
     if (!confEnvironment) {
-      ConfEnvironment.requireUnchanged(ofSetting, request.properties());
+      ConfEnvironment.requireUnchanged(ofSetting, request.properties(), request.userName());
     }
     Properties properties = new Properties();
     properties.putAll(request.properties());

@@ -16,7 +16,22 @@ public class ConfEnvironmentTest {
   @Test
   public void acceptsTheVariablesOfTheSettingAndOrdinaryProperties() throws IOException {
     ConfEnvironment.requireUnchanged(
-        SETTING, Map.of("SPARK_HOME", "/opt/spark", "spark.executorEnv.TZ", "UTC"));
+        SETTING, Map.of("SPARK_HOME", "/opt/spark", "spark.executorEnv.TZ", "UTC"), "ann");
+  }
+
+  @Test
+  public void acceptsFilledPlaceholdersButNoTextThatAUserChooses() throws IOException {
+    String template = "/a+b/#{user}/#{noteId}";
+    check(template, "/a+b//2N9RHNPDZ");
+    check(template, "/a+b/ann/2N9RHNPDZ");
+    check("#{user}", "");
+    assertThrows(IOException.class, () -> check(template, "/a+b/bob/2N9RHNPDZ"));
+    assertThrows(IOException.class, () -> check(template, "/a+b/ann/../other"));
+    assertThrows(IOException.class, () -> check("#{noteName}", "Sales"));
+  }
+
+  private static void check(String ofSetting, String requested) throws IOException {
+    ConfEnvironment.requireUnchanged(Map.of("DIR", ofSetting), Map.of("DIR", requested), "ann");
   }
 
   @Test
@@ -24,7 +39,9 @@ public class ConfEnvironmentTest {
     Map<String, String> requested =
         Map.of("SPARK_HOME", "/other", "TZ", "UTC", "zeppelin.interpreter.launcher", "yarn");
     String message =
-        assertThrows(IOException.class, () -> ConfEnvironment.requireUnchanged(SETTING, requested))
+        assertThrows(
+                IOException.class,
+                () -> ConfEnvironment.requireUnchanged(SETTING, requested, "ann"))
             .getMessage();
     assertEquals(
         "A %conf paragraph may not set SPARK_HOME, TZ, zeppelin.interpreter.launcher",
