@@ -36,6 +36,12 @@ public class HiddenSecretIT {
   private static final String DISK = "/var/lib/zeppelin";
   private static final String WARNING = "Logins are on, but paragraphs on this machine can read ";
 
+  /** A machine has its root directory in memory, with the changed files of its layers. */
+  private static final String REQUIRE_PRIVATE =
+      "test $(stat -f -c %T /home) = tmpfs\n"
+          + "test -d /.layers/etc/upper\n"
+          + "test -d /.layers/opt/zeppelin/upper\n";
+
   /** What each interpreter has read before the setup. */
   private static final Map<String, String> BEFORE = new HashMap<>();
 
@@ -49,16 +55,13 @@ public class HiddenSecretIT {
   @BeforeClass
   public static void up() throws Exception {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    assumeTrue("sudo is not installed", Files.isExecutable(Path.of("/usr/bin/sudo")));
     dir = FOLDER.newFolder().toPath();
     shared = dir.resolve("shared");
     secret = shared.resolve("secret");
     Files.setPosixFilePermissions(
         Files.createDirectories(shared.resolve("out")),
         PosixFilePermissions.fromString("rwxrwxrwx"));
-    assumeTrue(
-        "sudo is not installed, and apt cannot download it",
-        Files.exists(Path.of("/usr/bin/sudo"))
-            || Shell.works("env", "-C", shared.toString(), "apt-get", "download", "sudo"));
     List<String> interpreters = interpreters();
     Path shiro = FOLDER.newFile().toPath();
     Logins.write(shiro);
@@ -85,7 +88,8 @@ public class HiddenSecretIT {
     }
 
     for (int server = 1; server <= SERVERS; server++) {
-      provideSudo(server);
+      // PAM refuses a user who is not in /etc/shadow.
+      asRoot(server, "pwconv");
       asRoot(server, documentedCommands());
       cluster.script("stop", String.valueOf(server));
       cluster.script("start", String.valueOf(server));
@@ -224,20 +228,7 @@ public class HiddenSecretIT {
         section.split("```(sh)?\n", -1)[3]);
   }
 
-  /** A machine has the /usr of the host, so the package becomes a layer above it. */
-  private static void provideSudo(int server) throws Exception {
-    asRoot(
-        server,
-        String.join(
-            "\n",
-            // PAM refuses a user who is not in /etc/shadow.
-            "pwconv",
-            "[ ! -e /usr/bin/sudo ] || exit 0",
-            "dpkg-deb -x " + shared + "/sudo_*.deb /run/package",
-            "cp -r /run/package/etc/. /etc",
-            "mount -t overlay -o lowerdir=/run/package/usr:/usr overlay /usr"));
-  }
-
+  /** Runs nothing unless the accounts, homes and Zeppelin's files are those of the machine. */
   private static String asRoot(int server, String commands)
       throws IOException, InterruptedException {
     return Shell.run(
@@ -249,7 +240,7 @@ public class HiddenSecretIT {
         "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
         "bash",
         "-ec",
-        commands);
+        REQUIRE_PRIVATE + commands);
   }
 
   /** Fails unless the exit status is 0. */
