@@ -206,7 +206,8 @@ public abstract class CompanyLogin {
     List<String> lines = auditLines();
     for (String action : List.of("token.create", "token.use")) {
       assertTrue(
-          action, lines.stream().anyMatch(line -> line.contains(action) && line.contains(admin.id)));
+          action,
+          lines.stream().anyMatch(line -> line.contains(action) && line.contains(admin.id)));
     }
     assertFalse(lines.toString().contains(admin.secret));
   }

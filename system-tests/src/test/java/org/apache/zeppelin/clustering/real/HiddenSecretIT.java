@@ -199,7 +199,8 @@ public class HiddenSecretIT {
         Map.of(
             "sample", "child " + shell + "; exec sleep infinity\nwait " + out + ".done",
             "python", "import os\nos.system('" + shell + "')",
-            "spark", "new java.lang.ProcessBuilder(\"sh\", \"-c\", \"" + shell + "\").start.waitFor()");
+            "spark",
+                "new java.lang.ProcessBuilder(\"sh\", \"-c\", \"" + shell + "\").start.waitFor()");
     ann.run(server, "%" + interpreter + "\n" + code.get(interpreter)).success();
     return Files.readString(out);
   }

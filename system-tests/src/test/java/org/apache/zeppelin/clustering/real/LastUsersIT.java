@@ -140,7 +140,8 @@ public class LastUsersIT {
   private static void assertHiddenFromBob(String note) throws Exception {
     try (Browser page = Browser.open(bob, STAYS, note)) {
       page.say("CHECKPOINT_NOTE", data(Map.of("noteId", note, "commitMessage", "first")));
-      JsonElement revision = answer(page, "LIST_REVISION_HISTORY").getAsJsonArray("revisionList").get(0);
+      JsonElement revision =
+          answer(page, "LIST_REVISION_HISTORY").getAsJsonArray("revisionList").get(0);
       String id = revision.getAsJsonObject().get("id").getAsString();
       page.say("NOTE_REVISION", data(Map.of("noteId", note, "revisionId", id)));
       for (String seen :
@@ -188,7 +189,9 @@ public class LastUsersIT {
       String paragraph = run(user, server, note, "%sample credential ${entity=db}");
       // The answer to an edit follows a save of the whole note.
       first.put(
-          server, "/notebook/" + note + "/paragraph/" + paragraph + "/config", Map.of("title", true));
+          server,
+          "/notebook/" + note + "/paragraph/" + paragraph + "/config",
+          Map.of("title", true));
     }
     return paragraphs(first, server, note);
   }

@@ -43,7 +43,8 @@ final class TokensCommand extends ClusterCommand {
     // The token itself must not get into a URL, which servers log.
     if (id != null && !id.matches("[0-9a-f]{16}")) {
       throw new CommandException(
-          ExitStatus.USAGE, "--revoke needs the id of a token: 'zeppelin-cluster tokens' lists them");
+          ExitStatus.USAGE,
+          "--revoke needs the id of a token: 'zeppelin-cluster tokens' lists them");
     }
   }
 

@@ -62,7 +62,10 @@ public final class GroupRequest {
   }
 
   private GroupRequest(
-      GroupRequest other, Map<String, String> properties, Map<String, String> neighbours, String runner) {
+      GroupRequest other,
+      Map<String, String> properties,
+      Map<String, String> neighbours,
+      String runner) {
     this.interpreterGroupId = other.interpreterGroupId;
     this.settingId = other.settingId;
     this.settingName = other.settingName;

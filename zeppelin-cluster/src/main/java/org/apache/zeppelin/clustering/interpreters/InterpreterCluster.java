@@ -160,7 +160,16 @@ public final class InterpreterCluster implements AutoCloseable {
     EventInbox inbox = new EventInbox(events, REMEMBERED_EVENT_SENDERS);
     this.rpc =
         new InterpreterRpc(
-            metadata, id, launcher, supervisor, use, control, runs, inbox, local.groups(), surroundings);
+            metadata,
+            id,
+            launcher,
+            supervisor,
+            use,
+            control,
+            runs,
+            inbox,
+            local.groups(),
+            surroundings);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses);
   }

@@ -191,7 +191,8 @@ public final class ApiTokens {
     List<LoginPrincipal> names = token.getPrincipals();
     SimplePrincipalCollection principals = new SimplePrincipalCollection();
     for (LoginPrincipal each : names) {
-      // Zeppelin's filter anyofrolesuser[admin] admits the text "admin", but no object of that name.
+      // Zeppelin's filter anyofrolesuser[admin] admits the text "admin", but no object of that
+      // name.
       Principal object = each::getName;
       principals.add(token.isTextPrincipal() ? each.getName() : object, each.getRealm());
     }

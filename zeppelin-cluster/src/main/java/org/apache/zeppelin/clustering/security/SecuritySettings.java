@@ -79,7 +79,10 @@ public final class SecuritySettings {
    */
   public SecuritySettings on(String host) {
     return new SecuritySettings(
-        kind, source.map(each -> new OwnCertificate(each, host)).orElse(null), keyFile.orElse(null), reloadMillis);
+        kind,
+        source.map(each -> new OwnCertificate(each, host)).orElse(null),
+        keyFile.orElse(null),
+        reloadMillis);
   }
 
   public Kind kind() {

@@ -286,8 +286,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             subscriptions,
             () -> showNotes(gateways.access.permissions().service()));
     this.cron =
-        new ScheduledNotes(
-            services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
+        new ScheduledNotes(services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
 
     this.jobs =
         new JobPages(

@@ -181,7 +181,15 @@ final class MemberInterpreters implements AutoCloseable {
     this.effects = new LocalEffects(cluster, forecast);
     this.provider =
         new InterpreterProcessProvider(
-            cluster, groups, inPlace, gateways.paragraph, variables, live, links, silence, forecast::neighbours);
+            cluster,
+            groups,
+            inPlace,
+            gateways.paragraph,
+            variables,
+            live,
+            links,
+            silence,
+            forecast::neighbours);
     this.unsent =
         new UnsentRuns(
             cluster,

@@ -143,7 +143,8 @@ public class WarmProcessesTest extends ProcessServers {
     RunningProcess process = warm();
     cluster(0).surroundings().mayChange(user, noteId, code);
     GroupRequest bob =
-        new GroupRequest(GROUP, "sample", "sample", "dan", "of bob", Map.of(), Set.of()).runBy("bob");
+        new GroupRequest(GROUP, "sample", "sample", "dan", "of bob", Map.of(), Set.of())
+            .runBy("bob");
     long epoch = findToUse(bob, new ArrayList<>()).epoch();
     cluster(2).surroundings().mayChange("bob", "of bob", "kinit");
     assertEquals("a used process stays", epoch, findToUse(bob, new ArrayList<>()).epoch());

@@ -83,7 +83,9 @@ abstract class LoginServers {
             MAX_LOGINS,
             MAX_BYTES,
             MAX_WRITES,
-            MAX_BEGUN, 1, 1);
+            MAX_BEGUN,
+            1,
+            1);
     Set<String> gone = ConcurrentHashMap.newKeySet();
     removed.add(gone);
     logins.add(

@@ -472,7 +472,8 @@ public class RunCoordinatorTest {
   public void theOwnerRunsWhatAnotherServerHasStarted() throws Exception {
     String id = servers.get(1).start(note, "ann", Set.of(), Map.of());
 
-    assertThrows(AlreadyRunningException.class, () -> servers.get(2).start(note, "bob", Set.of(), Map.of()));
+    assertThrows(
+        AlreadyRunningException.class, () -> servers.get(2).start(note, "bob", Set.of(), Map.of()));
     assertThrows(AlreadyRunningException.class, () -> run(new Paragraphs(1)));
     TestNodes.await("the run on the owner", () -> servers.get(0).find(note, id).isPresent());
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());

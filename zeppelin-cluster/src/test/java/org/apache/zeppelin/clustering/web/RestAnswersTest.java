@@ -24,7 +24,8 @@ public class RestAnswersTest {
             null,
             1);
     ClusterActions actions = new ClusterActions(null, null, null, null, null, processes, null, 1);
-    RestAnswers answers = new RestAnswers(null, actions, null, null, null, null, new Rights("admin"), "");
+    RestAnswers answers =
+        new RestAnswers(null, actions, null, null, null, null, new Rights("admin"), "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));
     assertEquals(503, answer.status());
     assertTrue(answer.json(), answer.json().contains("This server is still joining"));
@@ -41,7 +42,8 @@ public class RestAnswersTest {
     when(api.answerUser("notes", ann)).thenThrow(joining);
     StatusApi status = mock(StatusApi.class);
     when(status.answer("status", "", ann, false)).thenThrow(joining);
-    RestAnswers answers = new RestAnswers(api, null, null, status, null, null, new Rights("admin"), "");
+    RestAnswers answers =
+        new RestAnswers(api, null, null, status, null, null, new Rights("admin"), "");
     for (String path : List.of("notes", "status")) {
       Answer answer = answers.answer("GET", path, "", new byte[0], ann);
       assertEquals(path, 503, answer.status());

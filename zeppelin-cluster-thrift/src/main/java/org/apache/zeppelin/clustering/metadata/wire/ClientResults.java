@@ -605,16 +605,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
             case 3: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map256 = iprot.readMapBegin();
-                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map256.size);
-                  long _key257;
-                  @org.apache.thrift.annotation.Nullable Result _val258;
-                  for (int _i259 = 0; _i259 < _map256.size; ++_i259)
+                  org.apache.thrift.protocol.TMap _map280 = iprot.readMapBegin();
+                  struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map280.size);
+                  long _key281;
+                  @org.apache.thrift.annotation.Nullable Result _val282;
+                  for (int _i283 = 0; _i283 < _map280.size; ++_i283)
                   {
-                    _key257 = iprot.readI64();
-                    _val258 = new Result();
-                    _val258.read(iprot);
-                    struct.results.put(_key257, _val258);
+                    _key281 = iprot.readI64();
+                    _val282 = new Result();
+                    _val282.read(iprot);
+                    struct.results.put(_key281, _val282);
                   }
                   iprot.readMapEnd();
                 }
@@ -668,10 +668,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter260 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter284 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter260.getKey());
-            _iter260.getValue().write(oprot);
+            oprot.writeI64(_iter284.getKey());
+            _iter284.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -702,10 +702,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter261 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter285 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter261.getKey());
-          _iter261.getValue().write(oprot);
+          oprot.writeI64(_iter285.getKey());
+          _iter285.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -721,16 +721,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         struct.answeredBelow = iprot.readI64();
         struct.setAnsweredBelowIsSet(true);
         {
-          org.apache.thrift.protocol.TMap _map262 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map262.size);
-          long _key263;
-          @org.apache.thrift.annotation.Nullable Result _val264;
-          for (int _i265 = 0; _i265 < _map262.size; ++_i265)
+          org.apache.thrift.protocol.TMap _map286 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map286.size);
+          long _key287;
+          @org.apache.thrift.annotation.Nullable Result _val288;
+          for (int _i289 = 0; _i289 < _map286.size; ++_i289)
           {
-            _key263 = iprot.readI64();
-            _val264 = new Result();
-            _val264.read(iprot);
-            struct.results.put(_key263, _val264);
+            _key287 = iprot.readI64();
+            _val288 = new Result();
+            _val288.read(iprot);
+            struct.results.put(_key287, _val288);
           }
         }
         struct.setResultsIsSet(true);

@@ -35,6 +35,9 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField IDLE_NOTICE_FIELD_DESC = new org.apache.thrift.protocol.TField("idleNotice", org.apache.thrift.protocol.TType.STRUCT, (short)21);
   private static final org.apache.thrift.protocol.TField PROCESS_END_FIELD_DESC = new org.apache.thrift.protocol.TField("processEnd", org.apache.thrift.protocol.TType.STRUCT, (short)22);
   private static final org.apache.thrift.protocol.TField PROCESS_USERS_FIELD_DESC = new org.apache.thrift.protocol.TField("processUsers", org.apache.thrift.protocol.TType.STRUCT, (short)23);
+  private static final org.apache.thrift.protocol.TField PARAGRAPH_USERS_FIELD_DESC = new org.apache.thrift.protocol.TField("paragraphUsers", org.apache.thrift.protocol.TType.STRUCT, (short)24);
+  private static final org.apache.thrift.protocol.TField HOME_FIELD_DESC = new org.apache.thrift.protocol.TField("home", org.apache.thrift.protocol.TType.STRUCT, (short)25);
+  private static final org.apache.thrift.protocol.TField TOKEN_FIELD_DESC = new org.apache.thrift.protocol.TField("token", org.apache.thrift.protocol.TType.STRUCT, (short)27);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
@@ -62,6 +65,9 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     IDLE_NOTICE((short)21, "idleNotice"),
     PROCESS_END((short)22, "processEnd"),
     PROCESS_USERS((short)23, "processUsers"),
+    PARAGRAPH_USERS((short)24, "paragraphUsers"),
+    HOME((short)25, "home"),
+    TOKEN((short)27, "token"),
     CONF((short)30, "conf");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
@@ -124,6 +130,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return PROCESS_END;
         case 23: // PROCESS_USERS
           return PROCESS_USERS;
+        case 24: // PARAGRAPH_USERS
+          return PARAGRAPH_USERS;
+        case 25: // HOME
+          return HOME;
+        case 27: // TOKEN
+          return TOKEN;
         case 30: // CONF
           return CONF;
         default:
@@ -217,6 +229,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessEndEntry.class)));
     tmpMap.put(_Fields.PROCESS_USERS, new org.apache.thrift.meta_data.FieldMetaData("processUsers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessUsersEntry.class)));
+    tmpMap.put(_Fields.PARAGRAPH_USERS, new org.apache.thrift.meta_data.FieldMetaData("paragraphUsers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ParagraphUsersEntry.class)));
+    tmpMap.put(_Fields.HOME, new org.apache.thrift.meta_data.FieldMetaData("home", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HomeEntry.class)));
+    tmpMap.put(_Fields.TOKEN, new org.apache.thrift.meta_data.FieldMetaData("token", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TokenEntry.class)));
     tmpMap.put(_Fields.CONF, new org.apache.thrift.meta_data.FieldMetaData("conf", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
@@ -377,6 +395,24 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue paragraphUsers(ParagraphUsersEntry value) {
+    EntryValue x = new EntryValue();
+    x.setParagraphUsers(value);
+    return x;
+  }
+
+  public static EntryValue home(HomeEntry value) {
+    EntryValue x = new EntryValue();
+    x.setHome(value);
+    return x;
+  }
+
+  public static EntryValue token(TokenEntry value) {
+    EntryValue x = new EntryValue();
+    x.setToken(value);
+    return x;
+  }
+
   public static EntryValue conf(ConfEntry value) {
     EntryValue x = new EntryValue();
     x.setConf(value);
@@ -502,6 +538,21 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type ProcessUsersEntry for field 'processUsers', but got " + value.getClass().getSimpleName());
+      case PARAGRAPH_USERS:
+        if (value instanceof ParagraphUsersEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type ParagraphUsersEntry for field 'paragraphUsers', but got " + value.getClass().getSimpleName());
+      case HOME:
+        if (value instanceof HomeEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type HomeEntry for field 'home', but got " + value.getClass().getSimpleName());
+      case TOKEN:
+        if (value instanceof TokenEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type TokenEntry for field 'token', but got " + value.getClass().getSimpleName());
       case CONF:
         if (value instanceof ConfEntry) {
           break;
@@ -747,6 +798,36 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case PARAGRAPH_USERS:
+          if (field.type == PARAGRAPH_USERS_FIELD_DESC.type) {
+            ParagraphUsersEntry paragraphUsers;
+            paragraphUsers = new ParagraphUsersEntry();
+            paragraphUsers.read(iprot);
+            return paragraphUsers;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case HOME:
+          if (field.type == HOME_FIELD_DESC.type) {
+            HomeEntry home;
+            home = new HomeEntry();
+            home.read(iprot);
+            return home;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case TOKEN:
+          if (field.type == TOKEN_FIELD_DESC.type) {
+            TokenEntry token;
+            token = new TokenEntry();
+            token.read(iprot);
+            return token;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case CONF:
           if (field.type == CONF_FIELD_DESC.type) {
             ConfEntry conf;
@@ -860,6 +941,18 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case PROCESS_USERS:
         ProcessUsersEntry processUsers = (ProcessUsersEntry)value_;
         processUsers.write(oprot);
+        return;
+      case PARAGRAPH_USERS:
+        ParagraphUsersEntry paragraphUsers = (ParagraphUsersEntry)value_;
+        paragraphUsers.write(oprot);
+        return;
+      case HOME:
+        HomeEntry home = (HomeEntry)value_;
+        home.write(oprot);
+        return;
+      case TOKEN:
+        TokenEntry token = (TokenEntry)value_;
+        token.write(oprot);
         return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
@@ -990,6 +1083,21 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           processUsers = new ProcessUsersEntry();
           processUsers.read(iprot);
           return processUsers;
+        case PARAGRAPH_USERS:
+          ParagraphUsersEntry paragraphUsers;
+          paragraphUsers = new ParagraphUsersEntry();
+          paragraphUsers.read(iprot);
+          return paragraphUsers;
+        case HOME:
+          HomeEntry home;
+          home = new HomeEntry();
+          home.read(iprot);
+          return home;
+        case TOKEN:
+          TokenEntry token;
+          token = new TokenEntry();
+          token.read(iprot);
+          return token;
         case CONF:
           ConfEntry conf;
           conf = new ConfEntry();
@@ -1098,6 +1206,18 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         ProcessUsersEntry processUsers = (ProcessUsersEntry)value_;
         processUsers.write(oprot);
         return;
+      case PARAGRAPH_USERS:
+        ParagraphUsersEntry paragraphUsers = (ParagraphUsersEntry)value_;
+        paragraphUsers.write(oprot);
+        return;
+      case HOME:
+        HomeEntry home = (HomeEntry)value_;
+        home.write(oprot);
+        return;
+      case TOKEN:
+        TokenEntry token = (TokenEntry)value_;
+        token.write(oprot);
+        return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
@@ -1156,6 +1276,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return PROCESS_END_FIELD_DESC;
       case PROCESS_USERS:
         return PROCESS_USERS_FIELD_DESC;
+      case PARAGRAPH_USERS:
+        return PARAGRAPH_USERS_FIELD_DESC;
+      case HOME:
+        return HOME_FIELD_DESC;
+      case TOKEN:
+        return TOKEN_FIELD_DESC;
       case CONF:
         return CONF_FIELD_DESC;
       default:
@@ -1479,6 +1605,45 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.PROCESS_USERS");
   }
 
+  public ParagraphUsersEntry getParagraphUsers() {
+    if (getSetField() == _Fields.PARAGRAPH_USERS) {
+      return (ParagraphUsersEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'paragraphUsers' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setParagraphUsers(ParagraphUsersEntry value) {
+    setField_ = _Fields.PARAGRAPH_USERS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.PARAGRAPH_USERS");
+  }
+
+  public HomeEntry getHome() {
+    if (getSetField() == _Fields.HOME) {
+      return (HomeEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'home' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setHome(HomeEntry value) {
+    setField_ = _Fields.HOME;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.HOME");
+  }
+
+  public TokenEntry getToken() {
+    if (getSetField() == _Fields.TOKEN) {
+      return (TokenEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'token' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setToken(TokenEntry value) {
+    setField_ = _Fields.TOKEN;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.TOKEN");
+  }
+
   public ConfEntry getConf() {
     if (getSetField() == _Fields.CONF) {
       return (ConfEntry)getFieldValue();
@@ -1604,6 +1769,21 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetProcessUsers() {
     return setField_ == _Fields.PROCESS_USERS;
+  }
+
+
+  public boolean isSetParagraphUsers() {
+    return setField_ == _Fields.PARAGRAPH_USERS;
+  }
+
+
+  public boolean isSetHome() {
+    return setField_ == _Fields.HOME;
+  }
+
+
+  public boolean isSetToken() {
+    return setField_ == _Fields.TOKEN;
   }
 
 

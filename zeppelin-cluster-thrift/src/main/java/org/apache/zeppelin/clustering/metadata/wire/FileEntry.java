@@ -352,13 +352,13 @@ public class FileEntry implements org.apache.thrift.TBase<FileEntry, FileEntry._
             case 1: // PLACES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list126 = iprot.readListBegin();
-                  struct.places = new java.util.ArrayList<java.lang.String>(_list126.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem127;
-                  for (int _i128 = 0; _i128 < _list126.size; ++_i128)
+                  org.apache.thrift.protocol.TList _list134 = iprot.readListBegin();
+                  struct.places = new java.util.ArrayList<java.lang.String>(_list134.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem135;
+                  for (int _i136 = 0; _i136 < _list134.size; ++_i136)
                   {
-                    _elem127 = iprot.readString();
-                    struct.places.add(_elem127);
+                    _elem135 = iprot.readString();
+                    struct.places.add(_elem135);
                   }
                   iprot.readListEnd();
                 }
@@ -390,9 +390,9 @@ public class FileEntry implements org.apache.thrift.TBase<FileEntry, FileEntry._
         oprot.writeFieldBegin(PLACES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.places.size()));
-          for (java.lang.String _iter129 : struct.places)
+          for (java.lang.String _iter137 : struct.places)
           {
-            oprot.writeString(_iter129);
+            oprot.writeString(_iter137);
           }
           oprot.writeListEnd();
         }
@@ -418,9 +418,9 @@ public class FileEntry implements org.apache.thrift.TBase<FileEntry, FileEntry._
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.places.size());
-        for (java.lang.String _iter130 : struct.places)
+        for (java.lang.String _iter138 : struct.places)
         {
-          oprot.writeString(_iter130);
+          oprot.writeString(_iter138);
         }
       }
     }
@@ -431,13 +431,13 @@ public class FileEntry implements org.apache.thrift.TBase<FileEntry, FileEntry._
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list131 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.places = new java.util.ArrayList<java.lang.String>(_list131.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem132;
-          for (int _i133 = 0; _i133 < _list131.size; ++_i133)
+          org.apache.thrift.protocol.TList _list139 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.places = new java.util.ArrayList<java.lang.String>(_list139.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem140;
+          for (int _i141 = 0; _i141 < _list139.size; ++_i141)
           {
-            _elem132 = iprot.readString();
-            struct.places.add(_elem132);
+            _elem140 = iprot.readString();
+            struct.places.add(_elem140);
           }
         }
         struct.setPlacesIsSet(true);

@@ -794,13 +794,13 @@ public class FiringEntry implements org.apache.thrift.TBase<FiringEntry, FiringE
             case 2: // DECIDED_MILLIS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list118 = iprot.readListBegin();
-                  struct.decidedMillis = new java.util.ArrayList<java.lang.Long>(_list118.size);
-                  long _elem119;
-                  for (int _i120 = 0; _i120 < _list118.size; ++_i120)
+                  org.apache.thrift.protocol.TList _list126 = iprot.readListBegin();
+                  struct.decidedMillis = new java.util.ArrayList<java.lang.Long>(_list126.size);
+                  long _elem127;
+                  for (int _i128 = 0; _i128 < _list126.size; ++_i128)
                   {
-                    _elem119 = iprot.readI64();
-                    struct.decidedMillis.add(_elem119);
+                    _elem127 = iprot.readI64();
+                    struct.decidedMillis.add(_elem127);
                   }
                   iprot.readListEnd();
                 }
@@ -870,9 +870,9 @@ public class FiringEntry implements org.apache.thrift.TBase<FiringEntry, FiringE
         oprot.writeFieldBegin(DECIDED_MILLIS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I64, struct.decidedMillis.size()));
-          for (long _iter121 : struct.decidedMillis)
+          for (long _iter129 : struct.decidedMillis)
           {
-            oprot.writeI64(_iter121);
+            oprot.writeI64(_iter129);
           }
           oprot.writeListEnd();
         }
@@ -923,9 +923,9 @@ public class FiringEntry implements org.apache.thrift.TBase<FiringEntry, FiringE
       oprot.writeI64(struct.lateMillis);
       {
         oprot.writeI32(struct.decidedMillis.size());
-        for (long _iter122 : struct.decidedMillis)
+        for (long _iter130 : struct.decidedMillis)
         {
-          oprot.writeI64(_iter122);
+          oprot.writeI64(_iter130);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -964,13 +964,13 @@ public class FiringEntry implements org.apache.thrift.TBase<FiringEntry, FiringE
         struct.lateMillis = iprot.readI64();
         struct.setLateMillisIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list123 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
-          struct.decidedMillis = new java.util.ArrayList<java.lang.Long>(_list123.size);
-          long _elem124;
-          for (int _i125 = 0; _i125 < _list123.size; ++_i125)
+          org.apache.thrift.protocol.TList _list131 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
+          struct.decidedMillis = new java.util.ArrayList<java.lang.Long>(_list131.size);
+          long _elem132;
+          for (int _i133 = 0; _i133 < _list131.size; ++_i133)
           {
-            _elem124 = iprot.readI64();
-            struct.decidedMillis.add(_elem124);
+            _elem132 = iprot.readI64();
+            struct.decidedMillis.add(_elem132);
           }
         }
         struct.setDecidedMillisIsSet(true);

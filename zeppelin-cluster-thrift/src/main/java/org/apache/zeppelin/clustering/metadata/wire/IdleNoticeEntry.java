@@ -737,13 +737,13 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
             case 4: // NOTE_IDS
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set168 = iprot.readSetBegin();
-                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set168.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem169;
-                  for (int _i170 = 0; _i170 < _set168.size; ++_i170)
+                  org.apache.thrift.protocol.TSet _set176 = iprot.readSetBegin();
+                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set176.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem177;
+                  for (int _i178 = 0; _i178 < _set176.size; ++_i178)
                   {
-                    _elem169 = iprot.readString();
-                    struct.noteIds.add(_elem169);
+                    _elem177 = iprot.readString();
+                    struct.noteIds.add(_elem177);
                   }
                   iprot.readSetEnd();
                 }
@@ -755,13 +755,13 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
             case 5: // USER_NAMES
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set171 = iprot.readSetBegin();
-                  struct.userNames = new java.util.HashSet<java.lang.String>(2*_set171.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem172;
-                  for (int _i173 = 0; _i173 < _set171.size; ++_i173)
+                  org.apache.thrift.protocol.TSet _set179 = iprot.readSetBegin();
+                  struct.userNames = new java.util.HashSet<java.lang.String>(2*_set179.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem180;
+                  for (int _i181 = 0; _i181 < _set179.size; ++_i181)
                   {
-                    _elem172 = iprot.readString();
-                    struct.userNames.add(_elem172);
+                    _elem180 = iprot.readString();
+                    struct.userNames.add(_elem180);
                   }
                   iprot.readSetEnd();
                 }
@@ -809,9 +809,9 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
         oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-          for (java.lang.String _iter174 : struct.noteIds)
+          for (java.lang.String _iter182 : struct.noteIds)
           {
-            oprot.writeString(_iter174);
+            oprot.writeString(_iter182);
           }
           oprot.writeSetEnd();
         }
@@ -821,9 +821,9 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
         oprot.writeFieldBegin(USER_NAMES_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.userNames.size()));
-          for (java.lang.String _iter175 : struct.userNames)
+          for (java.lang.String _iter183 : struct.userNames)
           {
-            oprot.writeString(_iter175);
+            oprot.writeString(_iter183);
           }
           oprot.writeSetEnd();
         }
@@ -852,16 +852,16 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
       oprot.writeString(struct.firstUser);
       {
         oprot.writeI32(struct.noteIds.size());
-        for (java.lang.String _iter176 : struct.noteIds)
+        for (java.lang.String _iter184 : struct.noteIds)
         {
-          oprot.writeString(_iter176);
+          oprot.writeString(_iter184);
         }
       }
       {
         oprot.writeI32(struct.userNames.size());
-        for (java.lang.String _iter177 : struct.userNames)
+        for (java.lang.String _iter185 : struct.userNames)
         {
-          oprot.writeString(_iter177);
+          oprot.writeString(_iter185);
         }
       }
     }
@@ -878,24 +878,24 @@ public class IdleNoticeEntry implements org.apache.thrift.TBase<IdleNoticeEntry,
         struct.firstUser = iprot.readString();
         struct.setFirstUserIsSet(true);
         {
-          org.apache.thrift.protocol.TSet _set178 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set178.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem179;
-          for (int _i180 = 0; _i180 < _set178.size; ++_i180)
+          org.apache.thrift.protocol.TSet _set186 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set186.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem187;
+          for (int _i188 = 0; _i188 < _set186.size; ++_i188)
           {
-            _elem179 = iprot.readString();
-            struct.noteIds.add(_elem179);
+            _elem187 = iprot.readString();
+            struct.noteIds.add(_elem187);
           }
         }
         struct.setNoteIdsIsSet(true);
         {
-          org.apache.thrift.protocol.TSet _set181 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.userNames = new java.util.HashSet<java.lang.String>(2*_set181.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem182;
-          for (int _i183 = 0; _i183 < _set181.size; ++_i183)
+          org.apache.thrift.protocol.TSet _set189 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.userNames = new java.util.HashSet<java.lang.String>(2*_set189.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem190;
+          for (int _i191 = 0; _i191 < _set189.size; ++_i191)
           {
-            _elem182 = iprot.readString();
-            struct.userNames.add(_elem182);
+            _elem190 = iprot.readString();
+            struct.userNames.add(_elem190);
           }
         }
         struct.setUserNamesIsSet(true);

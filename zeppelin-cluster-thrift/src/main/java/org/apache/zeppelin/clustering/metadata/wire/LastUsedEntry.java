@@ -344,14 +344,14 @@ public class LastUsedEntry implements org.apache.thrift.TBase<LastUsedEntry, Las
             case 1: // INTERPRETERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list160 = iprot.readListBegin();
-                  struct.interpreters = new java.util.ArrayList<UsedInterpreter>(_list160.size);
-                  @org.apache.thrift.annotation.Nullable UsedInterpreter _elem161;
-                  for (int _i162 = 0; _i162 < _list160.size; ++_i162)
+                  org.apache.thrift.protocol.TList _list168 = iprot.readListBegin();
+                  struct.interpreters = new java.util.ArrayList<UsedInterpreter>(_list168.size);
+                  @org.apache.thrift.annotation.Nullable UsedInterpreter _elem169;
+                  for (int _i170 = 0; _i170 < _list168.size; ++_i170)
                   {
-                    _elem161 = new UsedInterpreter();
-                    _elem161.read(iprot);
-                    struct.interpreters.add(_elem161);
+                    _elem169 = new UsedInterpreter();
+                    _elem169.read(iprot);
+                    struct.interpreters.add(_elem169);
                   }
                   iprot.readListEnd();
                 }
@@ -383,9 +383,9 @@ public class LastUsedEntry implements org.apache.thrift.TBase<LastUsedEntry, Las
         oprot.writeFieldBegin(INTERPRETERS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.interpreters.size()));
-          for (UsedInterpreter _iter163 : struct.interpreters)
+          for (UsedInterpreter _iter171 : struct.interpreters)
           {
-            _iter163.write(oprot);
+            _iter171.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -411,9 +411,9 @@ public class LastUsedEntry implements org.apache.thrift.TBase<LastUsedEntry, Las
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.interpreters.size());
-        for (UsedInterpreter _iter164 : struct.interpreters)
+        for (UsedInterpreter _iter172 : struct.interpreters)
         {
-          _iter164.write(oprot);
+          _iter172.write(oprot);
         }
       }
     }
@@ -424,14 +424,14 @@ public class LastUsedEntry implements org.apache.thrift.TBase<LastUsedEntry, Las
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list165 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.interpreters = new java.util.ArrayList<UsedInterpreter>(_list165.size);
-          @org.apache.thrift.annotation.Nullable UsedInterpreter _elem166;
-          for (int _i167 = 0; _i167 < _list165.size; ++_i167)
+          org.apache.thrift.protocol.TList _list173 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.interpreters = new java.util.ArrayList<UsedInterpreter>(_list173.size);
+          @org.apache.thrift.annotation.Nullable UsedInterpreter _elem174;
+          for (int _i175 = 0; _i175 < _list173.size; ++_i175)
           {
-            _elem166 = new UsedInterpreter();
-            _elem166.read(iprot);
-            struct.interpreters.add(_elem166);
+            _elem174 = new UsedInterpreter();
+            _elem174.read(iprot);
+            struct.interpreters.add(_elem174);
           }
         }
         struct.setInterpretersIsSet(true);

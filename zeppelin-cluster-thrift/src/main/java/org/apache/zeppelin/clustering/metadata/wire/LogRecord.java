@@ -542,14 +542,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
             case 3: // OTHERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list232 = iprot.readListBegin();
-                  struct.others = new java.util.ArrayList<Request>(_list232.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem233;
-                  for (int _i234 = 0; _i234 < _list232.size; ++_i234)
+                  org.apache.thrift.protocol.TList _list256 = iprot.readListBegin();
+                  struct.others = new java.util.ArrayList<Request>(_list256.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem257;
+                  for (int _i258 = 0; _i258 < _list256.size; ++_i258)
                   {
-                    _elem233 = new Request();
-                    _elem233.read(iprot);
-                    struct.others.add(_elem233);
+                    _elem257 = new Request();
+                    _elem257.read(iprot);
+                    struct.others.add(_elem257);
                   }
                   iprot.readListEnd();
                 }
@@ -593,9 +593,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter235 : struct.others)
+            for (Request _iter259 : struct.others)
             {
-              _iter235.write(oprot);
+              _iter259.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -630,9 +630,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter236 : struct.others)
+          for (Request _iter260 : struct.others)
           {
-            _iter236.write(oprot);
+            _iter260.write(oprot);
           }
         }
       }
@@ -651,14 +651,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list237 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.others = new java.util.ArrayList<Request>(_list237.size);
-            @org.apache.thrift.annotation.Nullable Request _elem238;
-            for (int _i239 = 0; _i239 < _list237.size; ++_i239)
+            org.apache.thrift.protocol.TList _list261 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.others = new java.util.ArrayList<Request>(_list261.size);
+            @org.apache.thrift.annotation.Nullable Request _elem262;
+            for (int _i263 = 0; _i263 < _list261.size; ++_i263)
             {
-              _elem238 = new Request();
-              _elem238.read(iprot);
-              struct.others.add(_elem238);
+              _elem262 = new Request();
+              _elem262.read(iprot);
+              struct.others.add(_elem262);
             }
           }
           struct.setOthersIsSet(true);

@@ -625,13 +625,13 @@ public class ProcessEndEntry implements org.apache.thrift.TBase<ProcessEndEntry,
             case 3: // NOTE_IDS
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set184 = iprot.readSetBegin();
-                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set184.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem185;
-                  for (int _i186 = 0; _i186 < _set184.size; ++_i186)
+                  org.apache.thrift.protocol.TSet _set192 = iprot.readSetBegin();
+                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set192.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem193;
+                  for (int _i194 = 0; _i194 < _set192.size; ++_i194)
                   {
-                    _elem185 = iprot.readString();
-                    struct.noteIds.add(_elem185);
+                    _elem193 = iprot.readString();
+                    struct.noteIds.add(_elem193);
                   }
                   iprot.readSetEnd();
                 }
@@ -685,9 +685,9 @@ public class ProcessEndEntry implements org.apache.thrift.TBase<ProcessEndEntry,
         oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-          for (java.lang.String _iter187 : struct.noteIds)
+          for (java.lang.String _iter195 : struct.noteIds)
           {
-            oprot.writeString(_iter187);
+            oprot.writeString(_iter195);
           }
           oprot.writeSetEnd();
         }
@@ -718,9 +718,9 @@ public class ProcessEndEntry implements org.apache.thrift.TBase<ProcessEndEntry,
       oprot.writeString(struct.text);
       {
         oprot.writeI32(struct.noteIds.size());
-        for (java.lang.String _iter188 : struct.noteIds)
+        for (java.lang.String _iter196 : struct.noteIds)
         {
-          oprot.writeString(_iter188);
+          oprot.writeString(_iter196);
         }
       }
       oprot.writeBool(struct.told);
@@ -736,13 +736,13 @@ public class ProcessEndEntry implements org.apache.thrift.TBase<ProcessEndEntry,
         struct.text = iprot.readString();
         struct.setTextIsSet(true);
         {
-          org.apache.thrift.protocol.TSet _set189 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set189.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem190;
-          for (int _i191 = 0; _i191 < _set189.size; ++_i191)
+          org.apache.thrift.protocol.TSet _set197 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set197.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem198;
+          for (int _i199 = 0; _i199 < _set197.size; ++_i199)
           {
-            _elem190 = iprot.readString();
-            struct.noteIds.add(_elem190);
+            _elem198 = iprot.readString();
+            struct.noteIds.add(_elem198);
           }
         }
         struct.setNoteIdsIsSet(true);

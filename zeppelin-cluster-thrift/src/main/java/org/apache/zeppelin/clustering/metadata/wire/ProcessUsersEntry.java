@@ -541,13 +541,13 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
             case 2: // NOTE_IDS
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set192 = iprot.readSetBegin();
-                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set192.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem193;
-                  for (int _i194 = 0; _i194 < _set192.size; ++_i194)
+                  org.apache.thrift.protocol.TSet _set200 = iprot.readSetBegin();
+                  struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set200.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem201;
+                  for (int _i202 = 0; _i202 < _set200.size; ++_i202)
                   {
-                    _elem193 = iprot.readString();
-                    struct.noteIds.add(_elem193);
+                    _elem201 = iprot.readString();
+                    struct.noteIds.add(_elem201);
                   }
                   iprot.readSetEnd();
                 }
@@ -559,13 +559,13 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
             case 3: // USER_NAMES
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set195 = iprot.readSetBegin();
-                  struct.userNames = new java.util.HashSet<java.lang.String>(2*_set195.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem196;
-                  for (int _i197 = 0; _i197 < _set195.size; ++_i197)
+                  org.apache.thrift.protocol.TSet _set203 = iprot.readSetBegin();
+                  struct.userNames = new java.util.HashSet<java.lang.String>(2*_set203.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem204;
+                  for (int _i205 = 0; _i205 < _set203.size; ++_i205)
                   {
-                    _elem196 = iprot.readString();
-                    struct.userNames.add(_elem196);
+                    _elem204 = iprot.readString();
+                    struct.userNames.add(_elem204);
                   }
                   iprot.readSetEnd();
                 }
@@ -603,9 +603,9 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
         oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-          for (java.lang.String _iter198 : struct.noteIds)
+          for (java.lang.String _iter206 : struct.noteIds)
           {
-            oprot.writeString(_iter198);
+            oprot.writeString(_iter206);
           }
           oprot.writeSetEnd();
         }
@@ -615,9 +615,9 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
         oprot.writeFieldBegin(USER_NAMES_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.userNames.size()));
-          for (java.lang.String _iter199 : struct.userNames)
+          for (java.lang.String _iter207 : struct.userNames)
           {
-            oprot.writeString(_iter199);
+            oprot.writeString(_iter207);
           }
           oprot.writeSetEnd();
         }
@@ -644,16 +644,16 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
       oprot.writeI64(struct.epoch);
       {
         oprot.writeI32(struct.noteIds.size());
-        for (java.lang.String _iter200 : struct.noteIds)
+        for (java.lang.String _iter208 : struct.noteIds)
         {
-          oprot.writeString(_iter200);
+          oprot.writeString(_iter208);
         }
       }
       {
         oprot.writeI32(struct.userNames.size());
-        for (java.lang.String _iter201 : struct.userNames)
+        for (java.lang.String _iter209 : struct.userNames)
         {
-          oprot.writeString(_iter201);
+          oprot.writeString(_iter209);
         }
       }
     }
@@ -666,24 +666,24 @@ public class ProcessUsersEntry implements org.apache.thrift.TBase<ProcessUsersEn
         struct.epoch = iprot.readI64();
         struct.setEpochIsSet(true);
         {
-          org.apache.thrift.protocol.TSet _set202 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set202.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem203;
-          for (int _i204 = 0; _i204 < _set202.size; ++_i204)
+          org.apache.thrift.protocol.TSet _set210 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set210.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem211;
+          for (int _i212 = 0; _i212 < _set210.size; ++_i212)
           {
-            _elem203 = iprot.readString();
-            struct.noteIds.add(_elem203);
+            _elem211 = iprot.readString();
+            struct.noteIds.add(_elem211);
           }
         }
         struct.setNoteIdsIsSet(true);
         {
-          org.apache.thrift.protocol.TSet _set205 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.userNames = new java.util.HashSet<java.lang.String>(2*_set205.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem206;
-          for (int _i207 = 0; _i207 < _set205.size; ++_i207)
+          org.apache.thrift.protocol.TSet _set213 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.userNames = new java.util.HashSet<java.lang.String>(2*_set213.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem214;
+          for (int _i215 = 0; _i215 < _set213.size; ++_i215)
           {
-            _elem206 = iprot.readString();
-            struct.userNames.add(_elem206);
+            _elem214 = iprot.readString();
+            struct.userNames.add(_elem214);
           }
         }
         struct.setUserNamesIsSet(true);

@@ -441,14 +441,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
             case 2: // COMMANDS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list216 = iprot.readListBegin();
-                  struct.commands = new java.util.ArrayList<Command>(_list216.size);
-                  @org.apache.thrift.annotation.Nullable Command _elem217;
-                  for (int _i218 = 0; _i218 < _list216.size; ++_i218)
+                  org.apache.thrift.protocol.TList _list240 = iprot.readListBegin();
+                  struct.commands = new java.util.ArrayList<Command>(_list240.size);
+                  @org.apache.thrift.annotation.Nullable Command _elem241;
+                  for (int _i242 = 0; _i242 < _list240.size; ++_i242)
                   {
-                    _elem217 = new Command();
-                    _elem217.read(iprot);
-                    struct.commands.add(_elem217);
+                    _elem241 = new Command();
+                    _elem241.read(iprot);
+                    struct.commands.add(_elem241);
                   }
                   iprot.readListEnd();
                 }
@@ -485,9 +485,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter219 : struct.commands)
+          for (Command _iter243 : struct.commands)
           {
-            _iter219.write(oprot);
+            _iter243.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -514,9 +514,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter220 : struct.commands)
+        for (Command _iter244 : struct.commands)
         {
-          _iter220.write(oprot);
+          _iter244.write(oprot);
         }
       }
     }
@@ -530,14 +530,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         struct.id.read(iprot);
         struct.setIdIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list221 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.commands = new java.util.ArrayList<Command>(_list221.size);
-          @org.apache.thrift.annotation.Nullable Command _elem222;
-          for (int _i223 = 0; _i223 < _list221.size; ++_i223)
+          org.apache.thrift.protocol.TList _list245 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.commands = new java.util.ArrayList<Command>(_list245.size);
+          @org.apache.thrift.annotation.Nullable Command _elem246;
+          for (int _i247 = 0; _i247 < _list245.size; ++_i247)
           {
-            _elem222 = new Command();
-            _elem222.read(iprot);
-            struct.commands.add(_elem222);
+            _elem246 = new Command();
+            _elem246.read(iprot);
+            struct.commands.add(_elem246);
           }
         }
         struct.setCommandsIsSet(true);

@@ -439,14 +439,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
             case 1: // REQUESTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list224 = iprot.readListBegin();
-                  struct.requests = new java.util.ArrayList<Request>(_list224.size);
-                  @org.apache.thrift.annotation.Nullable Request _elem225;
-                  for (int _i226 = 0; _i226 < _list224.size; ++_i226)
+                  org.apache.thrift.protocol.TList _list248 = iprot.readListBegin();
+                  struct.requests = new java.util.ArrayList<Request>(_list248.size);
+                  @org.apache.thrift.annotation.Nullable Request _elem249;
+                  for (int _i250 = 0; _i250 < _list248.size; ++_i250)
                   {
-                    _elem225 = new Request();
-                    _elem225.read(iprot);
-                    struct.requests.add(_elem225);
+                    _elem249 = new Request();
+                    _elem249.read(iprot);
+                    struct.requests.add(_elem249);
                   }
                   iprot.readListEnd();
                 }
@@ -486,9 +486,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
         oprot.writeFieldBegin(REQUESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.requests.size()));
-          for (Request _iter227 : struct.requests)
+          for (Request _iter251 : struct.requests)
           {
-            _iter227.write(oprot);
+            _iter251.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -519,9 +519,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.requests.size());
-        for (Request _iter228 : struct.requests)
+        for (Request _iter252 : struct.requests)
         {
-          _iter228.write(oprot);
+          _iter252.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -540,14 +540,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list229 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.requests = new java.util.ArrayList<Request>(_list229.size);
-          @org.apache.thrift.annotation.Nullable Request _elem230;
-          for (int _i231 = 0; _i231 < _list229.size; ++_i231)
+          org.apache.thrift.protocol.TList _list253 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.requests = new java.util.ArrayList<Request>(_list253.size);
+          @org.apache.thrift.annotation.Nullable Request _elem254;
+          for (int _i255 = 0; _i255 < _list253.size; ++_i255)
           {
-            _elem230 = new Request();
-            _elem230.read(iprot);
-            struct.requests.add(_elem230);
+            _elem254 = new Request();
+            _elem254.read(iprot);
+            struct.requests.add(_elem254);
           }
         }
         struct.setRequestsIsSet(true);

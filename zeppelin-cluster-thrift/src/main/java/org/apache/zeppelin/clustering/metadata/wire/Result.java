@@ -926,13 +926,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
             case 7: // OWNERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list240 = iprot.readListBegin();
-                  struct.owners = new java.util.ArrayList<java.lang.String>(_list240.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem241;
-                  for (int _i242 = 0; _i242 < _list240.size; ++_i242)
+                  org.apache.thrift.protocol.TList _list264 = iprot.readListBegin();
+                  struct.owners = new java.util.ArrayList<java.lang.String>(_list264.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem265;
+                  for (int _i266 = 0; _i266 < _list264.size; ++_i266)
                   {
-                    _elem241 = iprot.readString();
-                    struct.owners.add(_elem241);
+                    _elem265 = iprot.readString();
+                    struct.owners.add(_elem265);
                   }
                   iprot.readListEnd();
                 }
@@ -1002,9 +1002,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldBegin(OWNERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
-            for (java.lang.String _iter243 : struct.owners)
+            for (java.lang.String _iter267 : struct.owners)
             {
-              oprot.writeString(_iter243);
+              oprot.writeString(_iter267);
             }
             oprot.writeListEnd();
           }
@@ -1063,9 +1063,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetOwners()) {
         {
           oprot.writeI32(struct.owners.size());
-          for (java.lang.String _iter244 : struct.owners)
+          for (java.lang.String _iter268 : struct.owners)
           {
-            oprot.writeString(_iter244);
+            oprot.writeString(_iter268);
           }
         }
       }
@@ -1100,13 +1100,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
         }
         if (incoming.get(4)) {
           {
-            org.apache.thrift.protocol.TList _list245 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.owners = new java.util.ArrayList<java.lang.String>(_list245.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem246;
-            for (int _i247 = 0; _i247 < _list245.size; ++_i247)
+            org.apache.thrift.protocol.TList _list269 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.owners = new java.util.ArrayList<java.lang.String>(_list269.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem270;
+            for (int _i271 = 0; _i271 < _list269.size; ++_i271)
             {
-              _elem246 = iprot.readString();
-              struct.owners.add(_elem246);
+              _elem270 = iprot.readString();
+              struct.owners.add(_elem270);
             }
           }
           struct.setOwnersIsSet(true);

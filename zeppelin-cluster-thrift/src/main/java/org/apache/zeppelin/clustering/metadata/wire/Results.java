@@ -344,14 +344,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
             case 1: // RESULTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list248 = iprot.readListBegin();
-                  struct.results = new java.util.ArrayList<Result>(_list248.size);
-                  @org.apache.thrift.annotation.Nullable Result _elem249;
-                  for (int _i250 = 0; _i250 < _list248.size; ++_i250)
+                  org.apache.thrift.protocol.TList _list272 = iprot.readListBegin();
+                  struct.results = new java.util.ArrayList<Result>(_list272.size);
+                  @org.apache.thrift.annotation.Nullable Result _elem273;
+                  for (int _i274 = 0; _i274 < _list272.size; ++_i274)
                   {
-                    _elem249 = new Result();
-                    _elem249.read(iprot);
-                    struct.results.add(_elem249);
+                    _elem273 = new Result();
+                    _elem273.read(iprot);
+                    struct.results.add(_elem273);
                   }
                   iprot.readListEnd();
                 }
@@ -383,9 +383,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter251 : struct.results)
+          for (Result _iter275 : struct.results)
           {
-            _iter251.write(oprot);
+            _iter275.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -411,9 +411,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter252 : struct.results)
+        for (Result _iter276 : struct.results)
         {
-          _iter252.write(oprot);
+          _iter276.write(oprot);
         }
       }
     }
@@ -424,14 +424,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         {
-          org.apache.thrift.protocol.TList _list253 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.results = new java.util.ArrayList<Result>(_list253.size);
-          @org.apache.thrift.annotation.Nullable Result _elem254;
-          for (int _i255 = 0; _i255 < _list253.size; ++_i255)
+          org.apache.thrift.protocol.TList _list277 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.results = new java.util.ArrayList<Result>(_list277.size);
+          @org.apache.thrift.annotation.Nullable Result _elem278;
+          for (int _i279 = 0; _i279 < _list277.size; ++_i279)
           {
-            _elem254 = new Result();
-            _elem254.read(iprot);
-            struct.results.add(_elem254);
+            _elem278 = new Result();
+            _elem278.read(iprot);
+            struct.results.add(_elem278);
           }
         }
         struct.setResultsIsSet(true);

@@ -674,13 +674,13 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
             case 2: // REPLICAS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list134 = iprot.readListBegin();
-                  struct.replicas = new java.util.ArrayList<java.lang.String>(_list134.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem135;
-                  for (int _i136 = 0; _i136 < _list134.size; ++_i136)
+                  org.apache.thrift.protocol.TList _list142 = iprot.readListBegin();
+                  struct.replicas = new java.util.ArrayList<java.lang.String>(_list142.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem143;
+                  for (int _i144 = 0; _i144 < _list142.size; ++_i144)
                   {
-                    _elem135 = iprot.readString();
-                    struct.replicas.add(_elem135);
+                    _elem143 = iprot.readString();
+                    struct.replicas.add(_elem143);
                   }
                   iprot.readListEnd();
                 }
@@ -692,13 +692,13 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
             case 3: // NEXT_REPLICAS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list137 = iprot.readListBegin();
-                  struct.nextReplicas = new java.util.ArrayList<java.lang.String>(_list137.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem138;
-                  for (int _i139 = 0; _i139 < _list137.size; ++_i139)
+                  org.apache.thrift.protocol.TList _list145 = iprot.readListBegin();
+                  struct.nextReplicas = new java.util.ArrayList<java.lang.String>(_list145.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem146;
+                  for (int _i147 = 0; _i147 < _list145.size; ++_i147)
                   {
-                    _elem138 = iprot.readString();
-                    struct.nextReplicas.add(_elem138);
+                    _elem146 = iprot.readString();
+                    struct.nextReplicas.add(_elem146);
                   }
                   iprot.readListEnd();
                 }
@@ -710,15 +710,15 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
             case 4: // TO_IMPORT
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map140 = iprot.readMapBegin();
-                  struct.toImport = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map140.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _key141;
-                  int _val142;
-                  for (int _i143 = 0; _i143 < _map140.size; ++_i143)
+                  org.apache.thrift.protocol.TMap _map148 = iprot.readMapBegin();
+                  struct.toImport = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map148.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key149;
+                  int _val150;
+                  for (int _i151 = 0; _i151 < _map148.size; ++_i151)
                   {
-                    _key141 = iprot.readString();
-                    _val142 = iprot.readI32();
-                    struct.toImport.put(_key141, _val142);
+                    _key149 = iprot.readString();
+                    _val150 = iprot.readI32();
+                    struct.toImport.put(_key149, _val150);
                   }
                   iprot.readMapEnd();
                 }
@@ -755,9 +755,9 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
         oprot.writeFieldBegin(REPLICAS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.replicas.size()));
-          for (java.lang.String _iter144 : struct.replicas)
+          for (java.lang.String _iter152 : struct.replicas)
           {
-            oprot.writeString(_iter144);
+            oprot.writeString(_iter152);
           }
           oprot.writeListEnd();
         }
@@ -768,9 +768,9 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
           oprot.writeFieldBegin(NEXT_REPLICAS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.nextReplicas.size()));
-            for (java.lang.String _iter145 : struct.nextReplicas)
+            for (java.lang.String _iter153 : struct.nextReplicas)
             {
-              oprot.writeString(_iter145);
+              oprot.writeString(_iter153);
             }
             oprot.writeListEnd();
           }
@@ -782,10 +782,10 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
           oprot.writeFieldBegin(TO_IMPORT_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.toImport.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter146 : struct.toImport.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter154 : struct.toImport.entrySet())
             {
-              oprot.writeString(_iter146.getKey());
-              oprot.writeI32(_iter146.getValue());
+              oprot.writeString(_iter154.getKey());
+              oprot.writeI32(_iter154.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -813,9 +813,9 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
       oprot.writeString(struct.id);
       {
         oprot.writeI32(struct.replicas.size());
-        for (java.lang.String _iter147 : struct.replicas)
+        for (java.lang.String _iter155 : struct.replicas)
         {
-          oprot.writeString(_iter147);
+          oprot.writeString(_iter155);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -829,19 +829,19 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
       if (struct.isSetNextReplicas()) {
         {
           oprot.writeI32(struct.nextReplicas.size());
-          for (java.lang.String _iter148 : struct.nextReplicas)
+          for (java.lang.String _iter156 : struct.nextReplicas)
           {
-            oprot.writeString(_iter148);
+            oprot.writeString(_iter156);
           }
         }
       }
       if (struct.isSetToImport()) {
         {
           oprot.writeI32(struct.toImport.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter149 : struct.toImport.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter157 : struct.toImport.entrySet())
           {
-            oprot.writeString(_iter149.getKey());
-            oprot.writeI32(_iter149.getValue());
+            oprot.writeString(_iter157.getKey());
+            oprot.writeI32(_iter157.getValue());
           }
         }
       }
@@ -855,41 +855,41 @@ public class StoreEntry implements org.apache.thrift.TBase<StoreEntry, StoreEntr
         struct.id = iprot.readString();
         struct.setIdIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list150 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.replicas = new java.util.ArrayList<java.lang.String>(_list150.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem151;
-          for (int _i152 = 0; _i152 < _list150.size; ++_i152)
+          org.apache.thrift.protocol.TList _list158 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.replicas = new java.util.ArrayList<java.lang.String>(_list158.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem159;
+          for (int _i160 = 0; _i160 < _list158.size; ++_i160)
           {
-            _elem151 = iprot.readString();
-            struct.replicas.add(_elem151);
+            _elem159 = iprot.readString();
+            struct.replicas.add(_elem159);
           }
         }
         struct.setReplicasIsSet(true);
         java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list153 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.nextReplicas = new java.util.ArrayList<java.lang.String>(_list153.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem154;
-            for (int _i155 = 0; _i155 < _list153.size; ++_i155)
+            org.apache.thrift.protocol.TList _list161 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.nextReplicas = new java.util.ArrayList<java.lang.String>(_list161.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem162;
+            for (int _i163 = 0; _i163 < _list161.size; ++_i163)
             {
-              _elem154 = iprot.readString();
-              struct.nextReplicas.add(_elem154);
+              _elem162 = iprot.readString();
+              struct.nextReplicas.add(_elem162);
             }
           }
           struct.setNextReplicasIsSet(true);
         }
         if (incoming.get(1)) {
           {
-            org.apache.thrift.protocol.TMap _map156 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-            struct.toImport = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map156.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key157;
-            int _val158;
-            for (int _i159 = 0; _i159 < _map156.size; ++_i159)
+            org.apache.thrift.protocol.TMap _map164 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+            struct.toImport = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map164.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key165;
+            int _val166;
+            for (int _i167 = 0; _i167 < _map164.size; ++_i167)
             {
-              _key157 = iprot.readString();
-              _val158 = iprot.readI32();
-              struct.toImport.put(_key157, _val158);
+              _key165 = iprot.readString();
+              _val166 = iprot.readI32();
+              struct.toImport.put(_key165, _val166);
             }
           }
           struct.setToImportIsSet(true);

@@ -537,13 +537,13 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
             case 2: // ROLES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list102 = iprot.readListBegin();
-                  struct.roles = new java.util.ArrayList<java.lang.String>(_list102.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem103;
-                  for (int _i104 = 0; _i104 < _list102.size; ++_i104)
+                  org.apache.thrift.protocol.TList _list110 = iprot.readListBegin();
+                  struct.roles = new java.util.ArrayList<java.lang.String>(_list110.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem111;
+                  for (int _i112 = 0; _i112 < _list110.size; ++_i112)
                   {
-                    _elem103 = iprot.readString();
-                    struct.roles.add(_elem103);
+                    _elem111 = iprot.readString();
+                    struct.roles.add(_elem111);
                   }
                   iprot.readListEnd();
                 }
@@ -555,13 +555,13 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
             case 3: // DIGESTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list105 = iprot.readListBegin();
-                  struct.digests = new java.util.ArrayList<java.lang.String>(_list105.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem106;
-                  for (int _i107 = 0; _i107 < _list105.size; ++_i107)
+                  org.apache.thrift.protocol.TList _list113 = iprot.readListBegin();
+                  struct.digests = new java.util.ArrayList<java.lang.String>(_list113.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem114;
+                  for (int _i115 = 0; _i115 < _list113.size; ++_i115)
                   {
-                    _elem106 = iprot.readString();
-                    struct.digests.add(_elem106);
+                    _elem114 = iprot.readString();
+                    struct.digests.add(_elem114);
                   }
                   iprot.readListEnd();
                 }
@@ -598,9 +598,9 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
         oprot.writeFieldBegin(ROLES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.roles.size()));
-          for (java.lang.String _iter108 : struct.roles)
+          for (java.lang.String _iter116 : struct.roles)
           {
-            oprot.writeString(_iter108);
+            oprot.writeString(_iter116);
           }
           oprot.writeListEnd();
         }
@@ -610,9 +610,9 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
         oprot.writeFieldBegin(DIGESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.digests.size()));
-          for (java.lang.String _iter109 : struct.digests)
+          for (java.lang.String _iter117 : struct.digests)
           {
-            oprot.writeString(_iter109);
+            oprot.writeString(_iter117);
           }
           oprot.writeListEnd();
         }
@@ -639,16 +639,16 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
       oprot.writeString(struct.id);
       {
         oprot.writeI32(struct.roles.size());
-        for (java.lang.String _iter110 : struct.roles)
+        for (java.lang.String _iter118 : struct.roles)
         {
-          oprot.writeString(_iter110);
+          oprot.writeString(_iter118);
         }
       }
       {
         oprot.writeI32(struct.digests.size());
-        for (java.lang.String _iter111 : struct.digests)
+        for (java.lang.String _iter119 : struct.digests)
         {
-          oprot.writeString(_iter111);
+          oprot.writeString(_iter119);
         }
       }
     }
@@ -661,24 +661,24 @@ public class TicketEntry implements org.apache.thrift.TBase<TicketEntry, TicketE
         struct.id = iprot.readString();
         struct.setIdIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list112 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.roles = new java.util.ArrayList<java.lang.String>(_list112.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem113;
-          for (int _i114 = 0; _i114 < _list112.size; ++_i114)
+          org.apache.thrift.protocol.TList _list120 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.roles = new java.util.ArrayList<java.lang.String>(_list120.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem121;
+          for (int _i122 = 0; _i122 < _list120.size; ++_i122)
           {
-            _elem113 = iprot.readString();
-            struct.roles.add(_elem113);
+            _elem121 = iprot.readString();
+            struct.roles.add(_elem121);
           }
         }
         struct.setRolesIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list115 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.digests = new java.util.ArrayList<java.lang.String>(_list115.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem116;
-          for (int _i117 = 0; _i117 < _list115.size; ++_i117)
+          org.apache.thrift.protocol.TList _list123 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.digests = new java.util.ArrayList<java.lang.String>(_list123.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem124;
+          for (int _i125 = 0; _i125 < _list123.size; ++_i125)
           {
-            _elem116 = iprot.readString();
-            struct.digests.add(_elem116);
+            _elem124 = iprot.readString();
+            struct.digests.add(_elem124);
           }
         }
         struct.setDigestsIsSet(true);

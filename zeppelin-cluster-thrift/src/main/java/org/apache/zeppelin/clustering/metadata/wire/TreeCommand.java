@@ -850,13 +850,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
             case 6: // ACTOR
               if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
                 {
-                  org.apache.thrift.protocol.TSet _set208 = iprot.readSetBegin();
-                  struct.actor = new java.util.HashSet<java.lang.String>(2*_set208.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem209;
-                  for (int _i210 = 0; _i210 < _set208.size; ++_i210)
+                  org.apache.thrift.protocol.TSet _set232 = iprot.readSetBegin();
+                  struct.actor = new java.util.HashSet<java.lang.String>(2*_set232.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem233;
+                  for (int _i234 = 0; _i234 < _set232.size; ++_i234)
                   {
-                    _elem209 = iprot.readString();
-                    struct.actor.add(_elem209);
+                    _elem233 = iprot.readString();
+                    struct.actor.add(_elem233);
                   }
                   iprot.readSetEnd();
                 }
@@ -918,9 +918,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter211 : struct.actor)
+            for (java.lang.String _iter235 : struct.actor)
             {
-              oprot.writeString(_iter211);
+              oprot.writeString(_iter235);
             }
             oprot.writeSetEnd();
           }
@@ -973,9 +973,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter212 : struct.actor)
+          for (java.lang.String _iter236 : struct.actor)
           {
-            oprot.writeString(_iter212);
+            oprot.writeString(_iter236);
           }
         }
       }
@@ -1005,13 +1005,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
         }
         if (incoming.get(3)) {
           {
-            org.apache.thrift.protocol.TSet _set213 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.actor = new java.util.HashSet<java.lang.String>(2*_set213.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem214;
-            for (int _i215 = 0; _i215 < _set213.size; ++_i215)
+            org.apache.thrift.protocol.TSet _set237 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.actor = new java.util.HashSet<java.lang.String>(2*_set237.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem238;
+            for (int _i239 = 0; _i239 < _set237.size; ++_i239)
             {
-              _elem214 = iprot.readString();
-              struct.actor.add(_elem214);
+              _elem238 = iprot.readString();
+              struct.actor.add(_elem238);
             }
           }
           struct.setActorIsSet(true);

@@ -24,7 +24,12 @@ public final class Candidate {
    * @param distance see {@link #distance()}
    */
   public Candidate(
-      ServerView server, Load load, int processes, int userProcesses, String notReady, int distance) {
+      ServerView server,
+      Load load,
+      int processes,
+      int userProcesses,
+      String notReady,
+      int distance) {
     this.distance = distance;
     this.server = server;
     this.load = load;

@@ -157,7 +157,10 @@ public final class Keys {
 
   /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
   static int format(String key) {
-    if (LockRecords.TO_LOCK.translates(key) || key.startsWith(PARAGRAPH_USERS_PREFIX) || key.startsWith(HOME_PREFIX) || key.startsWith(TOKEN_PREFIX)) {
+    if (LockRecords.TO_LOCK.translates(key)
+        || key.startsWith(PARAGRAPH_USERS_PREFIX)
+        || key.startsWith(HOME_PREFIX)
+        || key.startsWith(TOKEN_PREFIX)) {
       return Format.RECORDS;
     }
     if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {

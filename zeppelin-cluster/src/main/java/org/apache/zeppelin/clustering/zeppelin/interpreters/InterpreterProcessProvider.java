@@ -183,14 +183,14 @@ public final class InterpreterProcessProvider {
             .map(AuthenticationInfo::getUser)
             .orElse(user);
     return new GroupRequest(
-        group.getId(),
-        setting.getId(),
-        setting.getName(),
-        user,
-        paragraph.noteId(),
-        strings(properties),
-        labels(properties),
-        groups.settingVersion(group))
+            group.getId(),
+            setting.getId(),
+            setting.getName(),
+            user,
+            paragraph.noteId(),
+            strings(properties),
+            labels(properties),
+            groups.settingVersion(group))
         .runBy(runner)
         .beside(paragraph.note().map(note -> neighbours.of(note, runner, group)).orElse(Map.of()));
   }

@@ -52,7 +52,8 @@ final class LocalLibraries {
   /** Replaces the copy by a rename, because running processes have it open. */
   private static void copy(Path source, Path folder) throws IOException {
     Path target = folder.resolve(source.getFileName());
-    if (Files.exists(target) && com.google.common.io.Files.equal(source.toFile(), target.toFile())) {
+    if (Files.exists(target)
+        && com.google.common.io.Files.equal(source.toFile(), target.toFile())) {
       return;
     }
     Files.createDirectories(folder);

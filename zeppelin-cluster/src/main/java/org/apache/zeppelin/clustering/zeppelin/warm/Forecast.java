@@ -41,7 +41,17 @@ public final class Forecast {
 
   /** Interpreter groups that only display text, or send it to a service. */
   private static final Set<String> WITHOUT_FILES =
-      Set.of("angular", "bigquery", "cassandra", "elasticsearch", "influxdb", "jdbc", "livy", "md", "neo4j", "sparql");
+      Set.of(
+          "angular",
+          "bigquery",
+          "cassandra",
+          "elasticsearch",
+          "influxdb",
+          "jdbc",
+          "livy",
+          "md",
+          "neo4j",
+          "sparql");
 
   private final InterpreterSettingManager settings;
   private final ZeppelinConfiguration configuration;

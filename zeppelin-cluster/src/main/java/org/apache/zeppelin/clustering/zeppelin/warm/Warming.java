@@ -160,7 +160,10 @@ public final class Warming implements MetadataListener, AutoCloseable {
           .named(note)
           .forEach(
               (setting, classes) ->
-                  wish(new Forecast.Use(setting, classes, user, note.getId(), "", groups), WISH_MILLIS, 0));
+                  wish(
+                      new Forecast.Use(setting, classes, user, note.getId(), "", groups),
+                      WISH_MILLIS,
+                      0));
     }
   }
 

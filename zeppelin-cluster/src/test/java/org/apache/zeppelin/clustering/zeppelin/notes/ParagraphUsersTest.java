@@ -108,7 +108,9 @@ public class ParagraphUsersTest {
     return file;
   }
 
-  /** Reads a file with the steps of the hook, which sees the stored user before Zeppelin's reset. */
+  /**
+   * Reads a file with the steps of the hook, which sees the stored user before Zeppelin's reset.
+   */
   private Note read(String noteId, String file) throws IOException {
     Note read = Note.fromJson(noteId, file);
     List<?> stored = (List<?>) GSON.fromJson(file, Map.class).get("paragraphs");
