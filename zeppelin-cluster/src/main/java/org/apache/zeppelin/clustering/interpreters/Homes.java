@@ -44,7 +44,7 @@ public final class Homes {
   private static final Pattern MISSING =
       Pattern.compile(
           "no ?such ?(file|table)|not[ _]?found(?!: (value|type) )|(not|n't) exist|ENOENT"
-              + "|(not|n't|unable to|failed to) (be )?(open|find|found|load|locate|access)"
+              + "|(not|n't|unable to|failed to) (be )?(open|find|be found|load|locate|access)"
               + "|no (module|package|file)|ImportError|NoClassDef|ExitValue: ",
           Pattern.CASE_INSENSITIVE);
 
