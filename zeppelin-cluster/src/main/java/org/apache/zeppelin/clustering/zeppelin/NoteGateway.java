@@ -132,6 +132,10 @@ final class NoteGateway implements ClusterNotes {
   public void parsed(Note note, String json) {
     if (reading.isSet()) {
       PersonalCopies.restore(note, json);
+      // Zeppelin's parser removes this key, but a client can wait until it is false.
+      if (json.contains("\"isRunning\":")) {
+        note.getInfo().put("isRunning", false);
+      }
     }
   }
 
