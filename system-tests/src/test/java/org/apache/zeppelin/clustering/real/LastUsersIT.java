@@ -217,7 +217,7 @@ public class LastUsersIT {
     return all;
   }
 
-  /** Runs a note with {@code z.runNote}. Returns user, status and output of each paragraph. */
+  /** Runs a note with {@code z.runNote}. Returns user, status and output of all code. */
   private static List<String> call(RealCluster user, int server, String note) throws Exception {
     user.put(server, "/notebook/" + note + "/clear", null);
     assertEquals(List.of(), results(user, server, note));
@@ -231,7 +231,9 @@ public class LastUsersIT {
     for (JsonElement each : paragraphs(user, server, note).getAsJsonArray()) {
       JsonObject paragraph = each.getAsJsonObject();
       String status = paragraph.get("status").getAsString();
-      if (paragraph.has("results") && status.matches("FINISHED|ERROR")) {
+      if (paragraph.has("results")
+          && status.matches("FINISHED|ERROR")
+          && !paragraph.get("text").getAsString().equals("%sample ")) {
         StringBuilder line = new StringBuilder(paragraph.get("user").getAsString() + " " + status);
         for (JsonElement part : ResultMessages.output(paragraph.getAsJsonObject("results"))) {
           line.append(' ').append(part.getAsJsonObject().get("data").getAsString().trim());
