@@ -58,6 +58,10 @@ final class ZeppelinRun implements LocalRun {
   private static final String PERSONAL_ERROR =
       "The error is not recorded in personalised mode. The user of the run sees it in the note";
 
+  private static final String PERSONAL_LOSS =
+      "The server that ran this note was lost, and the result of this paragraph could be that of"
+          + " another user. Check its effects, then run the note again.";
+
   private static final long CHECK_MILLIS = 100;
 
   /** While the status of a paragraph is about to change. */
@@ -92,6 +96,9 @@ final class ZeppelinRun implements LocalRun {
   private boolean configured = true;
 
   private boolean begun;
+
+  /** True if the process has confirmed that its job is the one that the former owner has sent. */
+  private boolean confirmed;
 
   /** True if the run ends without the result of its last paragraph. */
   private volatile boolean gaveUp;
@@ -408,6 +415,7 @@ final class ZeppelinRun implements LocalRun {
     Arrival arrival =
         marks.arrival(paragraphId, mark, paragraph, () -> lost() || givesUp.getAsBoolean());
     gaveUp = givesUp.getAsBoolean();
+    confirmed = arrival == Arrival.ARRIVED;
     // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
     if (arrival == Arrival.NEVER
         && paragraph != null
@@ -424,6 +432,11 @@ final class ZeppelinRun implements LocalRun {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
       return execute(paragraphId, control);
+    }
+    if (isPersonal() && !confirmed) {
+      // A process finds a job by the id of its paragraph, which the copies of all users share.
+      report(paragraphId, PERSONAL_LOSS);
+      return new Step(Step.Kind.LOST, PERSONAL_LOSS);
     }
     Paragraph executed = prepare(paragraph);
     if (setup.mode == RunSetup.Mode.NOTE) {

@@ -4,11 +4,15 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -17,10 +21,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Test;
 
 /** How a continued run treats the paragraph of its lost owner, and which errors it records. */
@@ -112,6 +119,13 @@ public class ZeppelinRunTest {
     assertThrows(IOException.class, run::timeoutMillis);
   }
 
+  private static ZeppelinRun personalRun(ZeppelinRuns runs, Note note) {
+    note.addParagraph(new Paragraph("p", note, null));
+    note.setPersonalizedMode(true);
+    return new ZeppelinRun(
+        runs, note, null, new AuthenticationInfo("ann"), new RunSetup(RunSetup.Mode.PAGE), false);
+  }
+
   private static Paragraph failed(Note note) {
     Paragraph paragraph = new Paragraph("p", note, null);
     paragraph.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
@@ -122,5 +136,28 @@ public class ZeppelinRunTest {
     Run run = Run.builder("r", "n").trigger(trigger).build();
     return new ZeppelinRun(
         mock(ZeppelinRuns.class), note, run, null, new RunSetup(RunSetup.Mode.PAGE), false);
+  }
+
+  @Test
+  public void aPersonalRunIsRecoveredOnlyIfItsProcessConfirmsTheJob() {
+    SendMarks marks = mock(SendMarks.class);
+    when(marks.arrival(any(), any(), any(), any())).thenReturn(Arrival.UNKNOWN, Arrival.ARRIVED);
+    Recovery recovery = mock(Recovery.class);
+    ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    when(runs.newMarks()).thenReturn(marks);
+    when(runs.recovery()).thenReturn(recovery);
+    Note note = new Note();
+    ZeppelinRun run = personalRun(runs, note);
+    Paragraph own = note.getParagraph("p").getUserParagraph("ann");
+    own.setStatusWithoutNotification(Job.Status.FINISHED);
+
+    run.arrival("p", "mark", () -> false);
+    assertNotEquals(Step.DONE, run.recover("p", null));
+    verify(recovery).fail(same(own), any());
+    verify(recovery, never()).continueRun(any(), any());
+
+    run.arrival("p", "mark", () -> false);
+    run.recover("p", null);
+    verify(recovery).continueRun(any(), same(own));
   }
 }
