@@ -125,7 +125,8 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public String serialized(Note note, String json) {
-    return saving.isSet() ? PersonalCopies.storedText(note).orElse(json) : json;
+    boolean stores = saving.isSet() || PersonalCopies.inTransfer();
+    return stores ? PersonalCopies.storedText(note).orElse(json) : json;
   }
 
   @Override
@@ -136,6 +137,8 @@ final class NoteGateway implements ClusterNotes {
       if (json.contains("\"isRunning\":")) {
         note.getInfo().put("isRunning", false);
       }
+    } else if (PersonalCopies.inTransfer()) {
+      PersonalCopies.restore(note, json);
     }
   }
 

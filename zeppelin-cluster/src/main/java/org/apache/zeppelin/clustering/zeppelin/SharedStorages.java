@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteEviction;
 import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -254,12 +255,16 @@ final class SharedStorages implements ClusterStorages {
           "copied",
           note,
           path -> {
-            Note read = from.get(note.getId(), note.getPath(), subject);
+            Note read =
+                PersonalCopies.transfer(() -> from.get(note.getId(), note.getPath(), subject));
             read.setId(note.getId());
             path.ifPresent(read::setPath);
             openNotes().writer().confirm(note.getId());
-            to.save(read, subject);
-            return null;
+            return PersonalCopies.transfer(
+                () -> {
+                  to.save(read, subject);
+                  return null;
+                });
           });
     }
   }

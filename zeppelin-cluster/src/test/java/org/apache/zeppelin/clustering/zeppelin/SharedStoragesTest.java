@@ -15,9 +15,12 @@ import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
 import org.junit.Assume;
 import org.junit.Before;
@@ -85,5 +88,27 @@ public class SharedStoragesTest {
     assertThrows(Exception.class, () -> storages.read(storage, root, NOTE, "/team/plan"));
     assertEquals(List.of(), open());
     assertThrows(IOException.class, () -> storages.read(storage, root, NOTE, "/team/other"));
+  }
+
+  @Test
+  public void personalCopiesPassTheHooksOnlyInATransfer() throws IOException {
+    Note note = new Note();
+    note.addParagraph(new Paragraph("p", note, null));
+    note.setPersonalizedMode(true);
+    note.getParagraph(0).getUserParagraph("ann").setText("secret");
+    NoteGateway hooks =
+        new NoteGateway(Releases.of("0.10.0"), new ThreadFlag(), new JoinedMember());
+    String file = PersonalCopies.transfer(() -> hooks.serialized(note, note.toJson()));
+    assertEquals("shown", hooks.serialized(note, "shown"));
+
+    Note read = Note.fromJson(NOTE, file);
+    hooks.parsed(read, file);
+    assertEquals(List.of(), PersonalCopies.of(read));
+    PersonalCopies.transfer(
+        () -> {
+          hooks.parsed(read, file);
+          return null;
+        });
+    assertEquals("secret", read.getParagraph(0).getUserParagraph("ann").getText());
   }
 }

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.jupyter.JupyterUtil;
@@ -167,7 +168,7 @@ public final class FileImport implements ClusterActions.Import {
       if (!JsonDepth.sane(text) || !json(text).get(PARAGRAPHS).isJsonArray()) {
         throw new IOException("no list of paragraphs");
       }
-      Note note = zeppelin.parse(storage.former(), noteId, text);
+      Note note = PersonalCopies.transfer(() -> zeppelin.parse(storage.former(), noteId, text));
       note.setId(noteId);
       note.setPath(path);
       return completed(note);
@@ -212,10 +213,13 @@ public final class FileImport implements ClusterActions.Import {
   /** Compares the content, not the layout of the text. Does not open the note. */
   private boolean isStored(Note note, String text) throws IOException {
     Note stored =
-        completed(storage.get(note.getId(), note.getPath(), AuthenticationInfo.ANONYMOUS));
+        completed(
+            PersonalCopies.transfer(
+                () -> storage.get(note.getId(), note.getPath(), AuthenticationInfo.ANONYMOUS)));
     JsonArray given = json(text).getAsJsonArray(PARAGRAPHS);
     return stored.getParagraphCount() == given.size()
-        && content(stored, given).equals(content(note, given));
+        && content(stored, given).equals(content(note, given))
+        && PersonalCopies.addsNone(note, stored);
   }
 
   private static JsonObject content(Note note, JsonArray given) {

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -117,10 +118,14 @@ public final class FormerNotes {
     Content content;
     if (files.containsKey(noteId)) {
       byte[] file = directory.orElseThrow().read(files.get(noteId));
-      content = new Content(storage.parse(noteId, new String(file, encoding)), file);
+      Note note = PersonalCopies.transfer(() -> storage.parse(noteId, new String(file, encoding)));
+      content = new Content(note, file);
     } else {
       NoteInfo file = listed.get(noteId);
-      Note note = storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS);
+      Note note =
+          PersonalCopies.transfer(
+              () ->
+                  storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS));
       content = new Content(note, note.toJson().getBytes(StandardCharsets.UTF_8));
     }
     // A file that was copied by hand contains the id of its original.

@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -43,6 +45,8 @@ public final class PersonalCopies {
   private static final String LOST =
       "The server that ran this paragraph was lost, and a personal run is not continued. Check its"
           + " effects, then run the paragraph again.";
+
+  private static final ThreadFlag TRANSFER = new ThreadFlag();
 
   private PersonalCopies() {}
 
@@ -124,6 +128,28 @@ public final class PersonalCopies {
     JsonObject whole = gson.toJsonTree(note).getAsJsonObject();
     whole.add(FIELD, all);
     return Optional.of(whole);
+  }
+
+  /** Calls a storage so that notes are read and saved with their copies. Show them to no user. */
+  public static <T> T transfer(ThreadFlag.Call<T, IOException> call) throws IOException {
+    return TRANSFER.call(call);
+  }
+
+  /** True while the calling thread is in {@link #transfer}. */
+  public static boolean inTransfer() {
+    return TRANSFER.isSet();
+  }
+
+  /** True if {@code given} has no copies, or the same as {@code present}. */
+  public static boolean addsNone(Note given, Note present) {
+    Optional<JsonElement> copies = field(given);
+    return copies.isEmpty() || copies.equals(field(present));
+  }
+
+  private static Optional<JsonElement> field(Note note) {
+    return NoteBytes.gson(note)
+        .flatMap(gson -> stored(note, gson))
+        .map(whole -> whole.getAsJsonObject().get(FIELD));
   }
 
   /** Gives a note the copies in the stored JSON from which Zeppelin has just parsed it. */

@@ -120,4 +120,16 @@ public class PersonalCopiesTest {
 
     assertEquals(note.toJson(), save());
   }
+
+  @Test
+  public void anImportComparesTheCopiesOnlyIfItsFileHasSome() throws IOException {
+    Note backup = read(save()).getNote();
+    Note export = read(note.toJson()).getNote();
+    assertTrue(PersonalCopies.addsNone(backup, read(save()).getNote()));
+    assertTrue(PersonalCopies.addsNone(export, backup));
+    assertFalse(PersonalCopies.addsNone(backup, export));
+
+    shared.getUserParagraph("ann").setText("later");
+    assertFalse(PersonalCopies.addsNone(backup, read(save()).getNote()));
+  }
 }
