@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -69,7 +70,18 @@ public final class PersonalCopies {
 
   /** True if a copy runs or waits. Zeppelin checks only the shared paragraphs. */
   public static boolean areRunning(Note note) {
-    return of(note).stream().anyMatch(own -> isUnfinished(own) && own.getListener() != null);
+    return of(note).stream().anyMatch(PersonalCopies::runsItself);
+  }
+
+  /** False for a copy that only shows the status of the shared paragraph. */
+  private static boolean runsItself(Paragraph own) {
+    // A queued run has no date yet, but Zeppelin has cleared its result.
+    boolean queued = own.getStatus().isPending() && own.getReturn() == null;
+    Date started = own.getDateStarted();
+    Date finished = own.getDateFinished();
+    boolean begun =
+        started != null && (finished == null || finished.toInstant().isBefore(started.toInstant()));
+    return isUnfinished(own) && own.getListener() != null && (queued || begun);
   }
 
   private static boolean isUnfinished(Paragraph paragraph) {
@@ -106,7 +118,7 @@ public final class PersonalCopies {
       InterpreterResult result = copy.own.getReturn();
       JsonObject json = gson.toJsonTree(copy.own).getAsJsonObject();
       json.addProperty(USER, copy.user);
-      if (isUnfinished(copy.own) && copy.own.getListener() == null) {
+      if (isUnfinished(copy.own) && !runsItself(copy.own)) {
         // The copy shows a run of the shared paragraph, and gets its status only after the save.
         json.addProperty("status", copy.shared.getStatus().name());
       }

@@ -90,6 +90,7 @@ public class PersonalCopiesTest {
   @Test
   public void aPersonalRunKeepsTheNoteBusyAndEndsWithItsServer() throws IOException {
     shared.getUserParagraph("ann").setListener(mock(ParagraphJobListener.class));
+    shared.getUserParagraph("ann").onJobStarted();
     shared.getUserParagraph("ann").setStatusWithoutNotification(Job.Status.RUNNING);
     Paragraph own = read(save()).getUserParagraph("ann");
 
@@ -131,5 +132,22 @@ public class PersonalCopiesTest {
 
     shared.getUserParagraph("ann").setText("later");
     assertFalse(PersonalCopies.addsNone(backup, read(save()).getNote()));
+  }
+
+  @Test
+  public void aCopyThatHasRunEarlierIsBusyOnlyWithItsOwnRun() throws IOException {
+    Paragraph own = shared.getUserParagraph("ann");
+    own.setListener(mock(ParagraphJobListener.class));
+    own.onJobStarted();
+    own.setDateFinished(own.getDateStarted());
+    shared.setStatusWithoutNotification(Job.Status.FINISHED);
+    for (Job.Status shown : List.of(Job.Status.RUNNING, Job.Status.PENDING)) {
+      own.setStatusWithoutNotification(shown);
+      assertFalse(PersonalCopies.areRunning(note));
+      assertEquals(Job.Status.FINISHED, read(save()).getUserParagraph("ann").getStatus());
+    }
+
+    own.setResult(null);
+    assertTrue("queued", PersonalCopies.areRunning(note));
   }
 }
