@@ -150,4 +150,13 @@ public class PersonalCopiesTest {
     own.setResult(null);
     assertTrue("queued", PersonalCopies.areRunning(note));
   }
+
+  @Test
+  public void aReaderDoesNotGetTheTextOfALaterRunner() throws IOException {
+    shared.setText("public");
+    shared.cloneParagraphForUser("eve");
+    shared.setText("secret of ann");
+
+    assertEquals("public", read(save()).getUserParagraph("eve").getText());
+  }
 }
