@@ -84,7 +84,7 @@ final class ZeppelinRun implements LocalRun {
   private final Map<String, PageParagraph> page = new HashMap<>();
 
   /** Takes back the browser's content of each paragraph that the run has not reached. */
-  private final Map<String, Runnable> unreached = new HashMap<>();
+  private final Map<String, List<Runnable>> unreached = new HashMap<>();
 
   private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
   private boolean continued;
@@ -224,10 +224,11 @@ final class ZeppelinRun implements LocalRun {
         (id, content) -> {
           Paragraph paragraph = note.getParagraph(id);
           if (paragraph != null && isPersonal()) {
-            paragraph = paragraph.getUserParagraph(user.getUser());
+            // First, because a new copy starts with the content of the shared paragraph.
+            applyForNow(id, content, paragraph.getUserParagraph(user.getUser()));
           }
-          if (paragraph != null && !content.isIn(paragraph)) {
-            unreached.put(id, content.applyForNow(paragraph));
+          if (paragraph != null) {
+            applyForNow(id, content, paragraph);
           }
         });
     if (!unreached.isEmpty()) {
@@ -235,10 +236,16 @@ final class ZeppelinRun implements LocalRun {
     }
   }
 
+  private void applyForNow(String id, PageParagraph content, Paragraph paragraph) {
+    if (!content.isIn(paragraph)) {
+      unreached.computeIfAbsent(id, any -> new ArrayList<>()).add(content.applyForNow(paragraph));
+    }
+  }
+
   /** Zeppelin changes only the paragraphs that a run reaches. */
   void takeBackPage() {
     if (!unreached.isEmpty()) {
-      unreached.values().forEach(Runnable::run);
+      unreached.values().forEach(changes -> changes.forEach(Runnable::run));
       unreached.clear();
       runs.changed(note);
     }

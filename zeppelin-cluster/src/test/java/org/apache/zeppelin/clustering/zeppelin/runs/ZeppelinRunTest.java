@@ -18,6 +18,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -159,5 +160,22 @@ public class ZeppelinRunTest {
     run.arrival("p", "mark", () -> false);
     run.recover("p", null);
     verify(recovery).continueRun(any(), same(own));
+  }
+
+  @Test
+  public void aPersonalPageIsSavedInBothParagraphsAndTakenBackFromBoth() throws IOException {
+    Note note = new Note();
+    ZeppelinRun run = personalRun(mock(ZeppelinRuns.class), note);
+    Paragraph shared = note.getParagraph("p");
+    shared.setText("former");
+    run.add("p", new PageParagraph(Map.of("paragraph", "sent")));
+
+    run.savePage();
+    assertEquals("sent", shared.getText());
+    assertEquals("sent", shared.getUserParagraph("ann").getText());
+
+    run.takeBackPage();
+    assertEquals("former", shared.getText());
+    assertEquals("former", shared.getUserParagraph("ann").getText());
   }
 }
