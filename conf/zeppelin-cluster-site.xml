@@ -548,8 +548,8 @@
     <name>zeppelin.cluster.runs.overdue.ms</name>
     <value>3600000</value>
     <description>An unattended run is reported as late when it has run, or has waited for its turn,
-      for this many milliseconds. It continues. 0: only runs that hold up their schedule are
-      reported. Use the same value on all servers.</description>
+      for this many milliseconds. It continues. 0: no run is reported as late, even if it holds up
+      its schedule. Use the same value on all servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.history.count</name>

@@ -87,12 +87,13 @@ final class RunEntries {
         .anyMatch(run -> run.trigger() == Run.Trigger.SCHEDULE && run.dueMillis() == dueMillis);
   }
 
-  /** True if a firing that follows the run was skipped after this log index. */
-  boolean hasSkippedFor(Run run, long index) {
+  /** The ids of the firings that follow the run, and were skipped after this log index. */
+  Stream<String> skippedFor(Run run, long index) {
     return ended(run.noteId()).stream()
         .filter(entry -> entry.getVersion() > index)
         .map(entry -> read(entry, Run.class))
-        .anyMatch(other -> other.outcome() == Run.Outcome.SKIPPED && !isScheduledAfter(run, other));
+        .filter(other -> other.outcome() == Run.Outcome.SKIPPED && !isScheduledAfter(run, other))
+        .map(Run::id);
   }
 
   Optional<RunPlan> plan(String noteId) {

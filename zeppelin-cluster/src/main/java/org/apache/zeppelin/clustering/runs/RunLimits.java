@@ -19,6 +19,9 @@ public final class RunLimits {
   /** Ends the reason of a late run that holds up its schedule. */
   public static final String SKIPS = "Scheduled runs are skipped until this run ends.";
 
+  /** A healthy run can take somewhat longer than the interval of its schedule. */
+  static final int LATE_SKIPS = 3;
+
   /** The start of a process alone makes a frequent schedule skip firings. */
   private static final long OVERLAP_MILLIS = 30_000;
 
@@ -39,7 +42,9 @@ public final class RunLimits {
 
   /** The limits of the run with this plan. */
   RunLimits of(RunPlan plan) {
-    return plan.timeoutMillis().map(own -> new RunLimits(own, 0, NOTE_TIMEOUT)).orElse(this);
+    // With its own limit, a note is late only for skipped firings.
+    long overdue = overdueMillis == 0 ? 0 : Long.MAX_VALUE;
+    return plan.timeoutMillis().map(own -> new RunLimits(own, overdue, NOTE_TIMEOUT)).orElse(this);
   }
 
   boolean exceeded(long ageMillis) {
@@ -54,10 +59,10 @@ public final class RunLimits {
   /**
    * Returns why a running or waiting run is late, as a sentence; empty if it is not.
    *
-   * @param skips whether the schedule has skipped a firing because of the run
+   * @param skips whether the schedule has skipped {@link #LATE_SKIPS} firings because of the run
    */
   Optional<String> lateness(Run run, long ageMillis, BooleanSupplier skips) {
-    if (ageMillis >= OVERLAP_MILLIS && skips.getAsBoolean()) {
+    if (overdueMillis > 0 && ageMillis >= OVERLAP_MILLIS && skips.getAsBoolean()) {
       return Optional.of(SKIPS);
     }
     return run.isUnattended() && overdueMillis > 0 && ageMillis >= overdueMillis

@@ -42,6 +42,9 @@ final class RunWatch {
   /** The reading of this server's clock at the age of 0, in milliseconds, by run. */
   private final Map<String, Long> origins = new ConcurrentHashMap<>();
 
+  /** The first firings that were skipped for each run. A short history does not keep them all. */
+  private final Map<String, Set<String>> skips = new ConcurrentHashMap<>();
+
   private volatile List<Run> waiting = List.of();
   private volatile List<Run> late = List.of();
 
@@ -110,6 +113,7 @@ final class RunWatch {
     waiting = List.copyOf(nowWaiting);
     late = List.copyOf(nowLate);
     origins.keySet().retainAll(ids);
+    skips.keySet().retainAll(ids);
   }
 
   boolean lacksSlot(Run firing) {
@@ -144,9 +148,17 @@ final class RunWatch {
         .build();
   }
 
+  private boolean holdsUpSchedule(Run run, long startIndex) {
+    Set<String> seen = skips.computeIfAbsent(run.id(), any -> ConcurrentHashMap.newKeySet());
+    if (seen.size() < RunLimits.LATE_SKIPS) {
+      entries.skippedFor(run, startIndex).forEach(seen::add);
+    }
+    return seen.size() >= RunLimits.LATE_SKIPS;
+  }
+
   /** Returns the run with its whole reason if it is late. */
   private Optional<Run> ifLate(Run run, RunLimits own, long startIndex) {
-    return own.lateness(run, ageMillis(run.id()), () -> entries.hasSkippedFor(run, startIndex))
+    return own.lateness(run, ageMillis(run.id()), () -> holdsUpSchedule(run, startIndex))
         .map(reason -> run.toBuilder().error(run.error() + " " + reason).build());
   }
 

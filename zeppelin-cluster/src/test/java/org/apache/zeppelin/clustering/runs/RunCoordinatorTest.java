@@ -765,9 +765,10 @@ public class RunCoordinatorTest {
 
   private Run skip(long dueMillis) throws Exception {
     RunCoordinator owner = servers.get(0);
-    int before = owner.history(note).size();
     owner.skipped(note, dueMillis);
-    TestNodes.await("the record", () -> owner.history(note).size() > before);
+    TestNodes.await(
+        "the record",
+        () -> owner.history(note).stream().anyMatch(run -> run.dueMillis() == dueMillis));
     return owner.history(note).get(0);
   }
 
@@ -891,6 +892,11 @@ public class RunCoordinatorTest {
     assertEquals(List.of(), own(servers.get(0).late()));
 
     assertEquals("The note was still running", skip(2_000).error());
+    skip(3_000);
+    check(0);
+    assertEquals(List.of(), own(servers.get(0).late()));
+
+    skip(4_000);
     check(0);
     assertTrue(own(servers.get(0).late()).get(0).error().contains("are skipped"));
   }
@@ -910,6 +916,7 @@ public class RunCoordinatorTest {
     assertEquals("The previous run had not started", skip(2_000).error());
     checkAt(29);
     assertTrue(skip(3_000).error().contains("cron.runs.max"));
+    skip(4_000);
     assertEquals(1, own(servers.get(1).waiting()).size());
     assertEquals(List.of(), own(servers.get(1).late()));
 
@@ -928,5 +935,17 @@ public class RunCoordinatorTest {
     assertEquals(Run.Outcome.SKIPPED, skip(1_000).outcome());
     assertEquals(Run.Outcome.MISSED, skip(2_000).outcome());
     assertEquals("reported once", Run.Outcome.SKIPPED, skip(3_000).outcome());
+  }
+
+  @Test
+  public void noRunIsLateIfTheOverdueTimeIsZero() {
+    timeoutMillis = 0L;
+    RunPlan plan = new Paragraphs(1).plan();
+    Run run = Run.builder("r", note).trigger(Run.Trigger.SCHEDULE).build();
+    RunLimits off = new RunLimits(0, 0);
+
+    assertEquals(Optional.empty(), off.lateness(run, 60_000, () -> true));
+    assertEquals(Optional.empty(), off.of(plan).lateness(run, 60_000, () -> true));
+    assertTrue(LIMITS.of(plan).lateness(run, 60_000, () -> true).isPresent());
   }
 }
