@@ -56,6 +56,9 @@ public class ContinuedRunsIT {
             shiro.toString(),
             "--set",
             "zeppelin.notebook.cron.enable=true",
+            // An interpreter does not close while a paragraph ignores its cancel.
+            "--set",
+            "zeppelin.cluster.interpreter.close.timeout.ms=3000",
             "--set",
             "zeppelin.credentials.encryptKey=0123456789abcdef");
     ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
