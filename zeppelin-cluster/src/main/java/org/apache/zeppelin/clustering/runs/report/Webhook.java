@@ -69,7 +69,9 @@ public final class Webhook implements AutoCloseable {
       return;
     }
     if (room.tryAcquire()) {
-      schedule(run, 1, 0);
+      // Receivers can rely on "end" in every post. For a late run, it is the time of the report.
+      long end = run.outcome().isEnd() ? run.endMillis() : System.currentTimeMillis();
+      schedule(run.toBuilder().endMillis(end).build(), 1, 0);
     } else {
       lost(run, "the queue is full (zeppelin.cluster.runs.webhook.queue.max)");
     }

@@ -247,4 +247,14 @@ public class WebhookTest {
     runs.end(run.outcome(Run.Outcome.FAILED));
     assertEquals("r1", received().get("id").getAsString());
   }
+
+  @Test
+  public void thePostOfALateRunHasAnEndLikeAllOthers() throws Exception {
+    open(LONG_MILLIS);
+    Run.Builder run = runs.next("A");
+    webhook.report(run.outcome(Run.Outcome.OVERDUE).build());
+    assertTrue(received().has("end"));
+    runs.end(run.outcome(Run.Outcome.FAILED));
+    assertEquals("1970-01-01T00:00:01.500Z", received().get("end").getAsString());
+  }
 }
