@@ -80,5 +80,5 @@ main=org.apache.zeppelin.clustering.transcript.Main
 # Zeppelin's libraries contain the JSON parser that the program needs.
 # Zeppelin closes an idle connection after 30 s, and a POST that uses it at that moment fails.
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.zeppelin=$zeppelin" \
-  -Djdk.httpclient.keepalive.timeout=20 \
+  -Djdk.httpclient.keepalive.timeout=20 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
   -cp "$classes:$helpers:$root/dev/home/target/zeppelin/lib/*" "$main" ${arguments[@]+"${arguments[@]}"}

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.transcript;
 
+import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -133,18 +135,21 @@ final class Sequences implements AutoCloseable {
   }
 
   private static FutureTask<Void> begin(Player player, Step step) {
-    FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              player.play(step);
-              return null;
-            });
+    return inBackground(
+        () -> {
+          player.play(step);
+          return null;
+        });
+  }
+
+  private static <T> FutureTask<T> inBackground(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
     new Thread(task, "sequence-step").start();
     return task;
   }
 
   /** Waits for the end of a step. Returns its error, or null. */
-  private static String failure(FutureTask<Void> task) throws InterruptedException {
+  private static String failure(FutureTask<?> task) throws InterruptedException {
     try {
       task.get();
       return null;
@@ -163,7 +168,15 @@ final class Sequences implements AutoCloseable {
           "equal notes",
           () -> {
             found.clear();
-            found.addAll(Intended.others(step, plain.observe(), cluster.observe()));
+            FutureTask<JsonElement> onCluster = inBackground(cluster::observe);
+            JsonElement expected;
+            try {
+              expected = plain.observe();
+            } finally {
+              // The next step must not overlap this read.
+              failure(onCluster);
+            }
+            found.addAll(Intended.others(step, expected, onCluster.get()));
             found.removeIf(one -> known.stream().anyMatch(old -> old.where.equals(one.where)));
             return found.isEmpty() || System.nanoTime() - start > patienceNanos;
           });
