@@ -86,10 +86,12 @@ final class Sequences implements AutoCloseable {
   List<String> play(int first, int last) throws InterruptedException {
     List<String> reports = new ArrayList<>();
     for (int seed = first; seed <= last; seed++) {
+      long start = System.nanoTime();
       List<Difference> differences = differences(seed);
-      if (differences.isEmpty()) {
-        out.accept("seed " + seed + ": no difference");
-      } else {
+      long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+      String result = differences.isEmpty() ? "no difference" : "differs";
+      out.accept("seed " + seed + ": " + result + ", " + seconds + " s");
+      if (!differences.isEmpty()) {
         String report = report(seed, differences);
         reports.add(report);
         out.accept(report);
