@@ -109,7 +109,12 @@ final class Gateways implements AutoCloseable {
     long callMillis = settings.interpreters().callTimeoutMillis();
     this.paragraph =
         new CurrentParagraph(
-            () -> joined.present().map(member -> member.interpreters().output()).orElse(null));
+            noteId ->
+                joined
+                    .present()
+                    .filter(member -> member.openNotes().owners().keeps(noteId))
+                    .map(member -> member.interpreters().output())
+                    .orElse(null));
     this.runs = new ParagraphRuns(paragraph, kept, joined::await);
     this.processes =
         new ProcessGateway(

@@ -47,7 +47,7 @@ public class ParagraphRunsTest {
   private final RunningProcess process =
       new RunningProcess(
           "group", 1, "localhost:1", "session", "localhost", 2, PropertyDiffs.none());
-  private final CurrentParagraph paragraph = new CurrentParagraph(() -> null);
+  private final CurrentParagraph paragraph = new CurrentParagraph(noteId -> null);
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
   private final NoteOwners owners = member.openNotes().owners();
   private final Note note = mock(Note.class);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
@@ -50,7 +50,7 @@ public final class CurrentParagraph {
   private final Map<Thread, BegunAgain> begunAgain = new ConcurrentHashMap<>();
 
   private final ThreadLocal<String> recoveredGroup = new ThreadLocal<>();
-  private final Supplier<RemoteInterpreterProcessListener> listener;
+  private final Function<String, RemoteInterpreterProcessListener> listener;
 
   /** A run with its session. While it waits for a process, its paragraph has no interpreter. */
   private static final class BegunAgain {
@@ -66,10 +66,10 @@ public final class CurrentParagraph {
   }
 
   /**
-   * @param listener shows output in browsers; called at each use, and returns null until Zeppelin
-   *     has started
+   * @param listener shows the output of the note with the given id in browsers; null unless this
+   *     server has the note
    */
-  public CurrentParagraph(Supplier<RemoteInterpreterProcessListener> listener) {
+  public CurrentParagraph(Function<String, RemoteInterpreterProcessListener> listener) {
     this.listener = listener;
   }
 
@@ -259,6 +259,13 @@ public final class CurrentParagraph {
           (output, p) -> {
             // The new web interface shows no live output, only a result that follows an empty one.
             clear(output, p);
+            if (p.getNote().isPersonalizedMode()) {
+              // The calls below would change the shared paragraph instead of the user's copy.
+              p.setResult(
+                  new InterpreterResult(
+                      InterpreterResult.Code.SUCCESS, InterpreterResult.Type.TEXT, line + "\n"));
+              return;
+            }
             output.onOutputUpdated(
                 p.getNote().getId(), p.getId(), 0, InterpreterResult.Type.TEXT, line + "\n");
             // Also for browsers that open the note, and REST calls, during the wait.
@@ -284,7 +291,7 @@ public final class CurrentParagraph {
     }
 
     private void clear(RemoteInterpreterProcessListener output, Paragraph run) {
-      run.getNote().clearParagraphOutput(run.getId());
+      run.getNote().clearParagraphOutputFields(run);
       sendState(((NotebookServer) output).getConnectionManager(), run, run);
     }
 
@@ -308,11 +315,13 @@ public final class CurrentParagraph {
 
     /** Neither fails the run, nor changes a note that was loaded again meanwhile. */
     private void send(BiConsumer<RemoteInterpreterProcessListener, Paragraph> step) {
-      RemoteInterpreterProcessListener output = listener.get();
       try {
         paragraph
-            .filter(p -> output != null && !p.getNote().isRemoved())
-            .ifPresent(p -> step.accept(output, p));
+            .filter(p -> !p.getNote().isRemoved())
+            .ifPresent(
+                p ->
+                    Optional.ofNullable(listener.apply(p.getNote().getId()))
+                        .ifPresent(output -> step.accept(output, p)));
       } catch (RuntimeException e) {
         LOGGER.info("Reason for waiting not shown in a paragraph: {}", e.toString());
       }

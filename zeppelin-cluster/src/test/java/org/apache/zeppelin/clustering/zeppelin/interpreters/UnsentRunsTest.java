@@ -35,7 +35,7 @@ public class UnsentRunsTest {
 
   private final InterpreterCluster cluster = mock(InterpreterCluster.class);
   private final ZeppelinGroups groups = mock(ZeppelinGroups.class);
-  private final CurrentParagraph current = new CurrentParagraph(() -> null);
+  private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
   private final Set<String> sessions = new HashSet<>();
   private final UnsentRuns runs = new UnsentRuns(cluster, groups, current, sessions::contains);
   private final Interpreter interpreter = mock(Interpreter.class);

@@ -2,8 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNull;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +21,10 @@ import org.junit.Test;
 
 /** Tests what pages receive while a paragraph waits for its process. */
 public class WaitNoticeTest {
+  private final Note note = new Note();
+  private final Paragraph shared = new Paragraph("run", note, null);
+  private boolean owned = true;
+
   @Test
   public void aRepeatedNoticeLeavesTheFormsOfTheNoteAlone() {
     assertEquals(
@@ -44,11 +48,25 @@ public class WaitNoticeTest {
               notice.remove();
             });
     assertEquals(Set.of("note PENDING", "note RUNNING", "Waiting\n"), Set.copyOf(sent));
+    assertNull(shared.getReturn());
+  }
+
+  @Test
+  public void aPersonalRunShowsItInItsOwnCopy() {
+    messages(true, notice -> notice.show("Waiting"));
+    assertEquals("%text former", String.valueOf(shared.getReturn()));
+    assertEquals("%text Waiting\n", String.valueOf(shared.getUserParagraph("ann").getReturn()));
+  }
+
+  @Test
+  public void aFormerOwnerShowsNothing() {
+    owned = false;
+    assertEquals(List.of(), messages(false, notice -> notice.show("Waiting")));
+    assertEquals("%text former", String.valueOf(shared.getReturn()));
   }
 
   /** Each with its receiver, and with the status of its paragraph or else its operation. */
-  private static List<String> messages(
-      boolean personalised, Consumer<CurrentParagraph.Notice> use) {
+  private List<String> messages(boolean personalised, Consumer<CurrentParagraph.Notice> use) {
     List<String> sent = new ArrayList<>();
     ConnectionManager pages =
         mock(
@@ -85,14 +103,15 @@ public class WaitNoticeTest {
           @Override
           public void checkpointOutput(String noteId, String paragraphId) {}
         };
-    Note note = mock(Note.class);
-    when(note.getId()).thenReturn("note");
-    when(note.isPersonalizedMode()).thenReturn(personalised);
-    Paragraph run = new Paragraph("run", note, null);
+    note.setId("note");
+    note.addParagraph(shared);
+    note.setPersonalizedMode(personalised);
+    shared.setResult(new InterpreterResult(InterpreterResult.Code.SUCCESS, "former"));
+    Paragraph run = personalised ? shared.getUserParagraph("ann") : shared;
     run.setAuthenticationInfo(new AuthenticationInfo("ann"));
     run.setStatusWithoutNotification(Job.Status.RUNNING);
 
-    use.accept(new CurrentParagraph(() -> server).notice(run));
+    use.accept(new CurrentParagraph(noteId -> owned ? server : null).notice(run));
 
     return sent;
   }

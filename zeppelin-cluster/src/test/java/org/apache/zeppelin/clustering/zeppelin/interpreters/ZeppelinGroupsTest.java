@@ -38,7 +38,7 @@ public class ZeppelinGroupsTest {
   private final InterpreterSetting setting = mock(InterpreterSetting.class);
   private final ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
   private final AttachedProcesses inPlace = new AttachedProcesses();
-  private final CurrentParagraph current = new CurrentParagraph(() -> null);
+  private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
   private final ZeppelinGroups groups =
       new ZeppelinGroups(settings, inPlace, (id, index) -> 0, current, id -> false);
 
