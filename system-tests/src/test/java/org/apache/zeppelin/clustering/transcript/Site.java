@@ -97,11 +97,16 @@ final class Site {
       dependencies.add(
           Json.object("groupArtifactVersion", jar.toString(), "exclusions", new JsonArray()));
     }
-    setting.add("dependencies", dependencies);
+
     JsonObject all = setting.getAsJsonObject("properties");
     properties.forEach(
         (key, value) -> all.add(key, Json.object("name", key, "value", value, "type", "string")));
     require(Sequence.ADMIN, 1, "POST", "/interpreter/setting", setting);
+    if (!jars.isEmpty()) {
+      // A plain Zeppelin can begin to load the jars of a new setting before it has a resolver.
+      setting.add("dependencies", dependencies);
+      require(Sequence.ADMIN, 1, "PUT", "/interpreter/setting/" + name, setting);
+    }
     awaitEverywhere("/interpreter/setting", name, "status", "READY");
   }
 
