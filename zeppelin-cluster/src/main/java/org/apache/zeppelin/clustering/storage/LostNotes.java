@@ -49,6 +49,10 @@ final class LostNotes {
     return found.containsKey(noteId);
   }
 
+  boolean hasUnconfirmed() {
+    return !confirmed.containsAll(found.keySet());
+  }
+
   int size() {
     return confirmed.size();
   }

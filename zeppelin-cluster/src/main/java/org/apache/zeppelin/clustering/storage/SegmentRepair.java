@@ -102,6 +102,11 @@ final class SegmentRepair {
         && !incomplete.contains(noteId);
   }
 
+  /** If true, the next run needs the latest view. With an old one, it may report a false loss. */
+  boolean suspectsLoss() {
+    return lostNotes.hasUnconfirmed();
+  }
+
   /** Checks the notes that have changed since the last call. */
   void run(MetadataView view) throws IOException {
     SegmentStore store = disk.store();

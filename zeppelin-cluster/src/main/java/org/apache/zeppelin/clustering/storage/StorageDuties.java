@@ -98,7 +98,7 @@ final class StorageDuties implements Runnable {
       disk.open(metadata);
     }
     if (disk.isOpen()) {
-      repair.run(metadata.local());
+      repair.run(repair.suspectsLoss() ? metadata.latest() : metadata.local());
     }
   }
 

@@ -10,13 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.transfer.FakeNotes;
 import org.junit.Rule;
@@ -82,5 +89,45 @@ public class StorageDutiesTest {
     servers.shares("b");
     duties.run();
     assertTrue(duties.problem(), duties.problem().contains("use a shared storage: b."));
+  }
+
+  /** After an outage, the others have deleted the text that this server's metadata still name. */
+  @Test
+  public void onlyTheLatestMetadataConfirmALoss() throws Exception {
+    SegmentServers servers = new SegmentServers(folder.newFolder());
+    NewSegment text =
+        NewSegment.of("n", new SegmentId(1, 1), StoredText.NONE, new byte[1]).orElseThrow();
+    servers.commit(
+        EntryCommands.set(
+            Keys.NOTE_STORE, 0, EntryValue.store(new StoreEntry("id", List.of("a", "b")))));
+    servers.commit(
+        EntryCommands.set(
+            Keys.content("n"), 0, EntryValue.content(new ContentEntry(Pointers.to(text.ref())))));
+    servers.joins("b");
+    when(servers.disk().isOpen()).thenReturn(true);
+    Metadata metadata = mock(Metadata.class);
+    when(metadata.status())
+        .thenReturn(
+            new MetadataStatus(
+                Optional.of("b"),
+                1,
+                false,
+                Membership.of(List.of("a", "b"), List.of()),
+                List.of(),
+                List.of()));
+    when(metadata.local()).thenReturn(servers.metadata());
+    when(metadata.latest())
+        .thenThrow(new MetadataException("behind"))
+        .thenReturn(servers.metadata());
+    SegmentRepair repair = new SegmentRepair(servers.disk(), servers.transfer());
+    StorageDuties duties =
+        new StorageDuties(
+            metadata, servers.disk(), mock(Peers.class), servers.transfer(), repair, 500);
+
+    duties.run();
+    duties.run();
+    assertEquals(0, repair.state().getLostNotes());
+    duties.run();
+    assertEquals(1, repair.state().getLostNotes());
   }
 }
