@@ -172,6 +172,34 @@ public class SilentMachineIT {
     assertEquals("42", new Started(3, ofSick, get("blip")).awaitEnd("FINISHED"));
   }
 
+  /** Each run has an open connection, and its process has the result of the run before. */
+  @Test
+  public void aParagraphThatIsSentIntoAnOutageRunsOnce() throws Exception {
+    onMachine3("sent");
+    List<Started> runs = new ArrayList<>();
+    for (int owner = 1; owner <= 2; owner++) {
+      String note = cluster.note(owner, "sent" + owner);
+      String text = python ? "import os\nos.system('echo ran >>FILE')" : "append FILE ran";
+      Started run = new Started(owner, note, "%sent " + text.replace("FILE", "/tmp/" + note));
+      run.awaitEnd("FINISHED");
+      runs.add(run);
+    }
+    cluster.script("unplug", "3");
+    try {
+      cluster.start(1, runs.get(0).note, runs.get(0).paragraph);
+      cluster.post(2, "/notebook/job/" + runs.get(1).note + "?blocking=false", null);
+      for (Started run : runs) {
+        run.awaitNotice();
+      }
+    } finally {
+      cluster.script("plug", "3");
+    }
+    for (Started run : runs) {
+      run.awaitEnd("FINISHED");
+      assertEquals("ran\nran", on("cat /tmp/" + run.note));
+    }
+  }
+
   @Test
   public void aLongSilenceEndsOnlyTheProcessesThatAreNeeded() throws Exception {
     String unneeded = onMachine3("unneeded");

@@ -109,26 +109,19 @@ public interface ClusterRuns {
    */
   void variableChanged(ManagedInterpreterGroup group, AngularObject<?> variable);
 
-  /**
-   * Called before the calling thread sends a request to a process. If it sends a paragraph again,
-   * the module changes the request to a query for the result. The paragraph then does not run
-   * twice.
-   */
+  /** Called before the calling thread sends a request to a process. */
   void sends(RemoteInterpreterContext context);
 
   /**
-   * Called when a process has answered the request to run a paragraph. Blocks if the run has not
-   * ended yet.
-   *
-   * @param client the connection that has carried the request
-   * @return the answer to use
+   * Replaces {@code client.interpret}, which Zeppelin repeats if the connection breaks. The
+   * paragraph runs at most once. Blocks until the run has ended.
    */
-  RemoteInterpreterResult finalAnswer(
+  RemoteInterpreterResult interpret(
       RemoteInterpreterService.Client client,
       String sessionId,
       String className,
-      RemoteInterpreterContext context,
-      RemoteInterpreterResult answer)
+      String code,
+      RemoteInterpreterContext context)
       throws TException;
 
   /**

@@ -73,7 +73,7 @@ final class InterpreterHooks {
             .method("set", "java.lang.Object", "boolean", "boolean")
             .advice("RemoteInterpreterHooks$Change"));
     hooks.add(
-        Hook.forPurpose("not run a paragraph twice when a connection to its process breaks")
+        Hook.forPurpose("send a paragraph with its mark and without the ticket of its user")
             .in(INTERPRETER)
             .method("convert", "org.apache.zeppelin.interpreter.InterpreterContext")
             .advice("RemoteInterpreterHooks$Send"));
@@ -83,7 +83,7 @@ final class InterpreterHooks {
             .method("isTerminated", new String[0])
             .advice("SchedulerHooks$Terminated"));
     hooks.add(
-        Hook.forPurpose("wait for the result of a run that its process has answered too early")
+        Hook.forPurpose("not run a paragraph twice when a connection to its process breaks")
             .in("interpreter.thrift.RemoteInterpreterService$Client")
             .method("interpret")
             .advice("RemoteInterpreterHooks$Answer"));

@@ -72,21 +72,30 @@ final class RemoteInterpreterHooks {
     }
   }
 
-  /** {@code RemoteInterpreterService.Client}: the answer of a process to a run. */
+  /** {@code RemoteInterpreterService.Client}: a run's request to a process, and its answer. */
   static final class Answer {
     private Answer() {}
 
-    @Advice.OnMethodExit
-    static void exit(
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static RemoteInterpreterResult enter(
         @Advice.This RemoteInterpreterService.Client client,
         @Advice.Argument(0) String sessionId,
         @Advice.Argument(1) String className,
-        @Advice.Argument(3) RemoteInterpreterContext context,
-        @Advice.Return(readOnly = false) RemoteInterpreterResult result)
+        @Advice.Argument(2) String code,
+        @Advice.Argument(3) RemoteInterpreterContext context)
         throws TException {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        result = cluster.runs().finalAnswer(client, sessionId, className, context, result);
+      return cluster == null
+          ? null
+          : cluster.runs().interpret(client, sessionId, className, code, context);
+    }
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter RemoteInterpreterResult answer,
+        @Advice.Return(readOnly = false) RemoteInterpreterResult result) {
+      if (answer != null) {
+        result = answer;
       }
     }
   }
@@ -119,7 +128,7 @@ final class RemoteInterpreterHooks {
     }
   }
 
-  /** Zeppelin sends a paragraph up to three times if the connection breaks. */
+  /** Zeppelin builds the context again for each attempt of a request. */
   static final class Send {
     private Send() {}
 

@@ -5,7 +5,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
@@ -63,6 +63,7 @@ final class ParagraphRuns implements ClusterRuns {
           "org.apache.zeppelin.angular.AngularInterpreter");
 
   private final CurrentParagraph paragraph;
+  private final ParagraphSends sends;
   private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
 
@@ -71,6 +72,11 @@ final class ParagraphRuns implements ClusterRuns {
    */
   ParagraphRuns(CurrentParagraph paragraph, ThreadFlag kept, Supplier<ClusterMember> member) {
     this.paragraph = paragraph;
+    this.sends =
+        new ParagraphSends(
+            paragraph,
+            (process, client) -> member.get().processCalls().refusesRepeats(process, client),
+            this::requireOwner);
     this.kept = kept;
     this.member = member;
   }
@@ -263,62 +269,23 @@ final class ParagraphRuns implements ClusterRuns {
     paragraph.sends();
     Optional.ofNullable(paragraph.running())
         .flatMap(running -> member.get().noteRuns().mark(running))
-        .ifPresent(mark -> setProperty(context, ReceivedParagraphs.PROPERTY, mark));
-    if (paragraph.sendsAgain()) {
-      LOGGER.warn(
-          "Connection to a running paragraph lost, asking its process for the result paragraph={}"
-              + " note={}",
-          context.getParagraphId(),
-          context.getNoteId());
-      askForResultOnly(context);
-    }
+        .ifPresent(mark -> ParagraphSends.setProperty(context, ReceivedParagraphs.PROPERTY, mark));
   }
 
-  /** Changes a request to run a paragraph into one that waits for its existing run. */
-  private static void askForResultOnly(RemoteInterpreterContext context) {
-    setProperty(context, CurrentParagraph.RECOVER, "true");
-  }
-
-  /** The request shares its map with the paragraph. */
-  private static void setProperty(RemoteInterpreterContext context, String name, String value) {
-    Map<String, String> properties = new HashMap<>(context.getLocalProperties());
-    properties.put(name, value);
-    context.setLocalProperties(properties);
-  }
-
-  /**
-   * The agent is not in a process, so its {@code Job.isTerminated} can be true for a job that is
-   * starting. It then answers without a result. A job starts once, so the second answer is final.
-   * For a job that was cancelled in the queue, it equals the first.
-   */
   @Override
-  public RemoteInterpreterResult finalAnswer(
+  public RemoteInterpreterResult interpret(
       Client client,
       String sessionId,
       String className,
-      RemoteInterpreterContext context,
-      RemoteInterpreterResult answer)
+      String code,
+      RemoteInterpreterContext context)
       throws TException {
+    RemoteInterpreterResult answer = sends.interpret(client, sessionId, className, code, context);
     DeadPython.explain(
         className,
         answer,
         () -> member.get().processCalls().replaceDeadPython(client, sessionId, className));
-    if (!InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
-        || answer.getMsgSize() > 0) {
-      return answer;
-    }
-    LOGGER.info(
-        "Run answered without a result, asking its process again paragraph={} note={}",
-        context.getParagraphId(),
-        context.getNoteId());
-    askForResultOnly(context);
-    // Not client.interpret, which would call this method again.
-    client.send_interpret(sessionId, className, "", context);
-    RemoteInterpreterResult second = client.recv_interpret();
-    // With zeppelin.interpreter.result.cache=0, the process has forgotten the job.
-    boolean forgotten =
-        second.getMsgSize() == 1 && Recovery.UNKNOWN_RUN.equals(second.getMsg().get(0).getData());
-    return forgotten ? answer : second;
+    return answer;
   }
 
   /** Removes the user's ticket, because anyone who reads it can act as the user on every server. */

@@ -18,11 +18,8 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
-import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -40,13 +37,7 @@ import org.junit.function.ThrowingRunnable;
 public class ParagraphRunsTest {
 
   private static final String NOTE = "note";
-  private static final Map<String, String> OWN = Map.of("own", "property");
-  private static final Map<String, String> RECOVERING =
-      Map.of("own", "property", "isRecover", "true");
 
-  private final RunningProcess process =
-      new RunningProcess(
-          "group", 1, "localhost:1", "session", "localhost", 2, PropertyDiffs.none());
   private final CurrentParagraph paragraph = new CurrentParagraph(noteId -> null);
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
   private final NoteOwners owners = member.openNotes().owners();
@@ -72,13 +63,6 @@ public class ParagraphRunsTest {
     verify(member.cron(), never()).begins(any());
     verify(member.interpreters().provider(), never()).running(any(), any());
     verify(member.interpreters().conf(), never()).begins(any());
-  }
-
-  private Map<String, String> sent() {
-    RemoteInterpreterContext context = new RemoteInterpreterContext();
-    context.setLocalProperties(OWN);
-    runs.sends(context);
-    return context.getLocalProperties();
   }
 
   @Test
@@ -134,40 +118,6 @@ public class ParagraphRunsTest {
     begin();
     when(note.isRemoved()).thenReturn(true);
     assertRefused("loaded again");
-  }
-
-  @Test
-  public void secondAttemptAsksForTheExistingRun() {
-    paragraph.reaches(process);
-    assertEquals(OWN, sent());
-    assertFalse(paragraph.sentAgain());
-    assertEquals(RECOVERING, sent());
-    assertTrue(paragraph.sentAgain());
-    assertEquals(RECOVERING, sent());
-  }
-
-  @Test
-  public void nextRunIsSentAsANewOne() {
-    paragraph.reaches(process);
-    sent();
-    sent();
-    paragraph.answered();
-    assertEquals("sent outside a run", OWN, sent());
-    assertFalse(paragraph.sentAgain());
-    paragraph.reaches(process);
-    assertEquals(OWN, sent());
-  }
-
-  @Test
-  public void threadWithoutARunSendsPropertiesUnchanged() throws Exception {
-    paragraph.reaches(process);
-    sent();
-    Thread other = new Thread(() -> assertEquals(OWN, sent()));
-    Throwable[] failed = new Throwable[1];
-    other.setUncaughtExceptionHandler((thread, failure) -> failed[0] = failure);
-    other.start();
-    other.join();
-    assertEquals(null, failed[0]);
   }
 
   @Test

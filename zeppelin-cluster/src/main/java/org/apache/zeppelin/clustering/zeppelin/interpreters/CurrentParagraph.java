@@ -41,7 +41,7 @@ public final class CurrentParagraph {
 
   private final ThreadLocal<Paragraph> running = new ThreadLocal<>();
   private final ThreadLocal<RunningProcess> process = new ThreadLocal<>();
-  private final ThreadLocal<Integer> timesSent = new ThreadLocal<>();
+  private final ThreadLocal<ParagraphSends.Attempts> attempts = new ThreadLocal<>();
 
   /** How often the run has begun; null when a process may have received it. */
   private final ThreadLocal<Integer> unsentBegins = new ThreadLocal<>();
@@ -85,7 +85,7 @@ public final class CurrentParagraph {
   public void end() {
     running.remove();
     process.remove();
-    timesSent.remove();
+    attempts.remove();
     unsentBegins.remove();
 
     begunAgain.remove(Thread.currentThread());
@@ -177,27 +177,17 @@ public final class CurrentParagraph {
   /** Sets the process to which the calling thread sends its run. */
   public void reaches(RunningProcess used) {
     process.set(used);
-    timesSent.set(0);
+    attempts.set(new ParagraphSends.Attempts());
   }
 
-  /** Called before each attempt to send the run to the process, and counts them. */
-  public boolean sendsAgain() {
-    Integer times = timesSent.get();
-    if (times == null) {
-      return false;
-    }
-    timesSent.set(times + 1);
-    return times > 0;
+  /** The attempts to send the run; empty before it has a process, and after its answer. */
+  Optional<ParagraphSends.Attempts> attempts() {
+    return Optional.ofNullable(attempts.get());
   }
 
-  /** True when the run was sent more than once. */
-  public boolean sentAgain() {
-    return Optional.ofNullable(timesSent.get()).filter(times -> times > 1).isPresent();
-  }
-
-  /** Ends the count, after an answer of the process or a failure. */
+  /** Ends the attempts, after an answer of the process or a failure. */
   public void answered() {
-    timesSent.remove();
+    attempts.remove();
   }
 
   /** The process to which the run was sent. It may have ended since. */

@@ -228,6 +228,21 @@ public final class FormerProcesses {
     return load(client, ReceivedParagraphs.class, sender, "", "");
   }
 
+  /**
+   * Makes the process accept each {@link ReceivedParagraphs#RUN_ID} once; false if it cannot.
+   *
+   * @throws TException if the connection is broken
+   */
+  boolean refusesRepeats(RemoteInterpreterService.Client client) throws TException {
+    String id = ReceivedParagraphs.RUN_ID + "-" + UUID.randomUUID();
+    if (askReceived(client, id, "").equals(ReceivedParagraphs.KNOWS_RUN_IDS)) {
+      return true;
+    }
+    // The question has no answer over a broken connection either.
+    client.getStatus(APPLICATION, APPLICATION);
+    return false;
+  }
+
   /** Returns the answer of {@link DeadPython}. */
   String replaceDeadPython(
       RemoteInterpreterService.Client client, String sessionId, String className) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
@@ -183,6 +184,14 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
   public String askReceived(RunningProcess process, String mark, String paragraphId) {
     return links.call(process, client -> former.askReceived(client, mark, paragraphId));
+  }
+
+  /** See {@link FormerProcesses#refusesRepeats}. No request is lost within one machine. */
+  public boolean refusesRepeats(RunningProcess process, RemoteInterpreterService.Client client)
+      throws TException {
+    boolean distant =
+        links.throughServers(process.host()) || !FormerProcesses.isLocal(process.host());
+    return distant && former.refusesRepeats(client);
   }
 
   /** See {@link FormerProcesses#replaceDeadPython}. */

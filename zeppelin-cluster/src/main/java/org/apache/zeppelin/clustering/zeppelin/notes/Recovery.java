@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -47,14 +48,10 @@ public final class Recovery {
   private static final String RUN_AGAIN = " Run the paragraph again.";
   private static final String LOST = "The run was lost";
   private static final String SERVER_LOST = "The server that ran this paragraph was lost";
-  private static final String BROKEN = "The connection to the interpreter process broke";
 
   private static final String WAITED =
       "The server on which this paragraph waited was lost. The paragraph has not run, unless it was"
           + " just being started. Check its effects, then run it again.";
-
-  /** Answer of a process that does not have the run, or no longer has it. */
-  public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
 
   private final InterpreterCluster cluster;
   private final Notebook notebook;
@@ -290,7 +287,9 @@ public final class Recovery {
   /** True if an error says that a paragraph was lost with its server or process. */
   public static boolean isLoss(String error) {
     String line = error.lines().findFirst().orElse("");
-    return line.contains(LOST) || line.startsWith(SERVER_LOST) || line.startsWith(BROKEN);
+    return line.contains(LOST)
+        || line.startsWith(SERVER_LOST)
+        || line.startsWith(ParagraphSends.BROKEN);
   }
 
   /**
@@ -318,13 +317,11 @@ public final class Recovery {
       }
     }
     boolean unknown =
-        (current.recovering() || current.sentAgain())
+        current.recovering()
             && result.code() == InterpreterResult.Code.ERROR
-            && result.message().stream().anyMatch(m -> UNKNOWN_RUN.equals(m.getData()));
-    if (!unknown) {
-      return null;
-    }
-    return unknown(group, current.recovering() ? SERVER_LOST : BROKEN);
+            && result.message().stream()
+                .anyMatch(m -> ParagraphSends.UNKNOWN_RUN.equals(m.getData()));
+    return unknown ? unknown(group) : null;
   }
 
   private static InterpreterResult ended(String group, String reason, Throwable failure) {
@@ -333,10 +330,10 @@ public final class Recovery {
         InterpreterResult.Code.ERROR, LOST + ": " + reason + "." + RUN_AGAIN);
   }
 
-  private static InterpreterResult unknown(String group, String what) {
+  private static InterpreterResult unknown(String group) {
     return new InterpreterResult(
         InterpreterResult.Code.ERROR,
-        what
+        SERVER_LOST
             + ", and the process of interpreter group "
             + group
             + " does not have the run: it did not arrive there, or its result was not fetched in"

@@ -6,6 +6,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,8 @@ import org.apache.zeppelin.resource.ResourceSet;
  * <p>This class runs in the interpreter process, as a Helium application. With the id of a sender
  * and no paragraph, it starts to record the paragraphs that carry a {@link #mark} of this sender.
  * With a mark as its id, it refuses all further paragraphs of the sender, and answers.
+ *
+ * <p>Once it is loaded, the process accepts each {@link #RUN_ID} once.
  */
 @TouchesZeppelin(ProcessServer.RECEIVED)
 public final class ReceivedParagraphs extends Application {
@@ -37,6 +41,18 @@ public final class ReceivedParagraphs extends Application {
 
   /** Answer: the marked paragraph has not run, and never will. */
   public static final String NOT_RECEIVED = "The lost server has not sent the paragraph";
+
+  /**
+   * The local property with the id of a run, in the form of a {@link #mark}. A request for the
+   * result can give it in place of the paragraph's id. Interpreters do not see it.
+   */
+  public static final String RUN_ID = "zeppelin.cluster.run";
+
+  /** Answer to an id that starts with {@link #RUN_ID}. Earlier releases have no ids of runs. */
+  public static final String KNOWS_RUN_IDS = "The process accepts each run once";
+
+  /** The error for the id of a run that has arrived before. */
+  public static final String REPEATED = "The process has received this run before";
 
   private static final int REMEMBERED_SENDERS = 10_000;
 
@@ -87,6 +103,11 @@ public final class ReceivedParagraphs extends Application {
 
     private final Set<String> fenced = new HashSet<>();
 
+    /** The numbers of each sender's runs. The request of a closed connection can arrive late. */
+    private final Map<String, BitSet> accepted = new HashMap<>();
+
+    private final Map<String, WeakReference<Object>> byRun = new HashMap<>();
+
     private Jobs(Map<Object, Object> byParagraph) {
       this.byParagraph = byParagraph;
     }
@@ -96,6 +117,8 @@ public final class ReceivedParagraphs extends Application {
         throws Throwable {
       if (method.getName().equals("put")) {
         receive(arguments[1]);
+      } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
+        return byRun.get(arguments[0]).get();
       }
       try {
         return method.invoke(byParagraph, arguments);
@@ -107,9 +130,30 @@ public final class ReceivedParagraphs extends Application {
     private void receive(Object job) {
       InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
       String mark = context.getLocalProperties().remove(PROPERTY);
-      if (mark == null) {
-        return;
+      String run = context.getLocalProperties().remove(RUN_ID);
+      if (run != null) {
+        acceptOnce(run);
       }
+      if (mark != null) {
+        recordMark(mark, job);
+      }
+      if (run != null) {
+        byRun.values().removeIf(known -> known.get() == null);
+        byRun.put(run, new WeakReference<>(job));
+      }
+    }
+
+    private void acceptOnce(String run) {
+      String[] parts = run.split(" ", 2);
+      BitSet numbers = accepted.computeIfAbsent(parts[0], any -> new BitSet());
+      int number = Integer.parseInt(parts[1]);
+      if (numbers.get(number)) {
+        throw new IllegalStateException(REPEATED);
+      }
+      numbers.set(number);
+    }
+
+    private void recordMark(String mark, Object job) {
       String[] parts = mark.split(" ", 2);
       if (fenced.contains(parts[0])) {
         throw new IllegalStateException("The paragraph was not run: another server has the run");
@@ -122,6 +166,9 @@ public final class ReceivedParagraphs extends Application {
 
     @Override
     public synchronized String apply(String id, String paragraphId) {
+      if (id.startsWith(RUN_ID)) {
+        return KNOWS_RUN_IDS;
+      }
       if (paragraphId.isEmpty()) {
         last.putIfAbsent(id, Map.entry(0L, new WeakReference<>(null)));
         return "";

@@ -8,11 +8,14 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +24,11 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -34,7 +41,10 @@ import org.apache.thrift.server.TServer;
 import org.apache.thrift.server.TThreadPoolServer;
 import org.apache.thrift.transport.TServerSocket;
 import org.apache.thrift.transport.TSocket;
+import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -43,12 +53,16 @@ import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.resource.Resource;
+import org.apache.zeppelin.scheduler.Job;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -376,6 +390,177 @@ public class FormerProcessesTest {
           () -> interpret(client, "colour=red", Map.of(ReceivedParagraphs.PROPERTY, late)));
       assertEquals("green green", interpret(client, "colour"));
       assertEquals("a later job has replaced it", "", former.askReceived(client, sent, "p"));
+    }
+  }
+
+  /** Answers with the number of its runs, and the local properties that it sees. */
+  public static final class Counting extends Interpreter {
+    private int runs;
+
+    public Counting(Properties properties) {
+      super(properties);
+    }
+
+    @Override
+    public InterpreterResult interpret(String text, InterpreterContext context) {
+      return new InterpreterResult(
+          InterpreterResult.Code.SUCCESS, ++runs + " " + context.getLocalProperties());
+    }
+
+    @Override
+    public void open() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public void cancel(InterpreterContext context) {}
+
+    @Override
+    public FormType getFormType() {
+      return FormType.NONE;
+    }
+
+    @Override
+    public int getProgress(InterpreterContext context) {
+      return 0;
+    }
+  }
+
+  /** What the network does with a request. */
+  private enum Fate {
+    ARRIVES,
+    LOST,
+    ANSWER_LOST,
+    ONE_LATE,
+    THREE_LATE
+  }
+
+  /** A connection whose requests to run, or for a result, meet the given fates. */
+  private static final class Unreliable extends RemoteInterpreterService.Client {
+    private final Map<Integer, List<RemoteInterpreterContext>> late = new HashMap<>();
+    private final Deque<Fate> fates = new ArrayDeque<>();
+    private int requests;
+
+    Unreliable(TSocket socket) throws TException {
+      super(new TBinaryProtocol(socket));
+      socket.open();
+      init(Map.of());
+      createInterpreter(
+          GROUP,
+          "session",
+          Counting.class.getName(),
+          Map.of(
+              "zeppelin.interpreter.localRepo",
+              "local-repo",
+              "zeppelin.interpreter.result.cache",
+              "3600"),
+          "user");
+    }
+
+    @Override
+    public void send_interpret(
+        String session, String type, String text, RemoteInterpreterContext context)
+        throws TException {
+      for (RemoteInterpreterContext old : late.getOrDefault(requests++, List.of())) {
+        deliver(old);
+      }
+      Fate fate = fates.isEmpty() ? Fate.ARRIVES : fates.remove();
+      if (fate == Fate.ARRIVES) {
+        super.send_interpret(session, type, text, context);
+        return;
+      }
+      if (fate == Fate.ANSWER_LOST) {
+        deliver(context);
+      } else if (fate != Fate.LOST) {
+        late.computeIfAbsent(requests + (fate == Fate.ONE_LATE ? 1 : 3), any -> new ArrayList<>())
+            .add(context);
+      }
+      throw new TTransportException("broken");
+    }
+
+    private void deliver(RemoteInterpreterContext context) throws TException {
+      super.send_interpret("session", Counting.class.getName(), "count", context);
+      try {
+        recv_interpret();
+      } catch (InterpreterRPCException e) {
+        assertTrue(e.toString(), e.getErrorMessage().contains(ReceivedParagraphs.REPEATED));
+      }
+    }
+
+    /** Runs the paragraph with as many attempts as it needs, and returns its text. */
+    String run(CurrentParagraph current, ParagraphSends sends, Fate... next) throws TException {
+      fates.clear();
+      fates.addAll(List.of(next));
+      current.reaches(
+          new RunningProcess(GROUP, 1, "localhost:1", "session", HOST, 2, PropertyDiffs.none()));
+      for (int attempt = 0; ; attempt++) {
+        RemoteInterpreterContext context =
+            new RemoteInterpreterContext(
+                "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", Map.of());
+        try {
+          return sends
+              .interpret(this, "session", Counting.class.getName(), "count", context)
+              .getMsg()
+              .get(0)
+              .getData();
+        } catch (TTransportException e) {
+          assertTrue(e.toString(), attempt < Math.max(2, next.length));
+        }
+      }
+    }
+  }
+
+  @Test
+  public void aRunHappensOnceAndGetsItsOwnResultWhateverIsLostOrLate() throws Exception {
+    int port = FreePorts.one();
+    interpreter(port);
+    CurrentParagraph current = new CurrentParagraph(noteId -> null);
+    ParagraphSends.Permission permission = mock(ParagraphSends.Permission.class);
+    ParagraphSends sends =
+        new ParagraphSends(current, (process, client) -> former.refusesRepeats(client), permission);
+    try (TSocket socket = new TSocket(HOST, port)) {
+      Unreliable client = new Unreliable(socket);
+      int runs = 0;
+      for (List<Fate> fates :
+          Lists.cartesianProduct(Collections.nCopies(3, List.of(Fate.values())))) {
+        assertEquals(
+            fates.toString(),
+            ++runs + " {}",
+            client.run(current, sends, fates.toArray(new Fate[0])));
+      }
+
+      Paragraph cancelled = mock(Paragraph.class);
+      when(cancelled.isAborted()).thenReturn(true);
+      current.begin(cancelled);
+      assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
+      current.end();
+      doThrow(new InterpreterException("another owner")).when(permission).require();
+      assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
+      assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
+    }
+  }
+
+  @Test
+  public void withoutTheModuleAResultCountsOnlyIfTheParagraphWasSeenRunning() throws Exception {
+    int port = FreePorts.one();
+    interpreter(port);
+    CurrentParagraph current = new CurrentParagraph(noteId -> null);
+    Paragraph paragraph = mock(Paragraph.class);
+    current.begin(paragraph);
+    ParagraphSends sends =
+        new ParagraphSends(
+            current,
+            (process, client) -> {
+              throw new TTransportException("closed by the process");
+            },
+            () -> {});
+    try (TSocket socket = new TSocket(HOST, port)) {
+      Unreliable client = new Unreliable(socket);
+      assertEquals("1 {}", client.run(current, sends));
+      assertTrue(client.run(current, sends, Fate.LOST).startsWith(ParagraphSends.BROKEN));
+      when(paragraph.getStatus()).thenReturn(Job.Status.RUNNING);
+      assertEquals("2 {}", client.run(current, sends, Fate.ANSWER_LOST));
     }
   }
 

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+import org.apache.zeppelin.scheduler.Job;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends a paragraph so that it runs once and gets its own result, however often the connection
+ * breaks. Thread-safe.
+ *
+ * <p>A run has an id. Its process accepts each id once, and finds the job by it ({@link
+ * ReceivedParagraphs}). Without an id, a process knows only the paragraph's latest job, which may
+ * be of an earlier run.
+ */
+@TouchesZeppelin("run a paragraph once if the connection to its process breaks")
+public final class ParagraphSends {
+  /** Answer of a process that does not have the run, or no longer has it. */
+  public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
+
+  /** The start of the error of a run whose result is unknown. */
+  public static final String BROKEN = "The connection to the interpreter process broke";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphSends.class);
+  private static final int REMEMBERED_PROCESSES = 10_000;
+
+  /** Prepares a process for ids. */
+  public interface Preparation {
+    /** False if the process must get no ids. */
+    boolean refusesRepeats(RunningProcess process, Client client) throws TException;
+  }
+
+  /** Checks that this server may still run the paragraph of the calling thread. */
+  public interface Permission {
+    void require() throws InterpreterException;
+  }
+
+  /** What the attempts of one run have done. Used by its thread only. */
+  static final class Attempts {
+    private boolean preparationBroke;
+    private boolean sent;
+    private Optional<String> id = Optional.empty();
+  }
+
+  private final CurrentParagraph current;
+  private final Preparation preparation;
+  private final Permission permission;
+
+  /** The source of each process's ids. A forgotten process gets a new one. */
+  private final Map<ProcessRef, Supplier<Optional<String>>> ids =
+      Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
+
+  public ParagraphSends(CurrentParagraph current, Preparation preparation, Permission permission) {
+    this.current = current;
+    this.preparation = preparation;
+    this.permission = permission;
+  }
+
+  /**
+   * Makes one attempt, and waits for the end of the run.
+   *
+   * @throws TException if the connection breaks; the same thread may then call again
+   */
+  public RemoteInterpreterResult interpret(
+      Client client,
+      String sessionId,
+      String className,
+      String code,
+      RemoteInterpreterContext context)
+      throws TException {
+    Request request = new Request(client, sessionId, className, code, context);
+    Optional<Attempts> tracked = current.attempts();
+    if (tracked.isEmpty() || current.recovering()) {
+      return request.run(Optional.empty());
+    }
+    Attempts attempts = tracked.get();
+    if (!attempts.sent) {
+      attempts.id = nextId(current.process().orElseThrow(), client, attempts);
+      if (attempts.preparationBroke) {
+        requireStillWanted();
+      }
+      attempts.sent = true;
+      return request.run(attempts.id);
+    }
+    LOGGER.warn(
+        "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
+        context.getParagraphId(),
+        context.getNoteId());
+    RemoteInterpreterResult answer = request.result(attempts.id);
+    if (isUnknown(answer) && attempts.id.isPresent()) {
+      requireStillWanted();
+      LOGGER.info(
+          "Send paragraph again paragraph={} note={}",
+          context.getParagraphId(),
+          context.getNoteId());
+      answer = request.run(attempts.id);
+    }
+    if (isUnknown(answer) || (attempts.id.isEmpty() && !wasSeenRunning())) {
+      String text =
+          BROKEN
+              + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
+      answer.setCode(InterpreterResult.Code.ERROR.name());
+      answer.setMsg(
+          new ArrayList<>(
+              List.of(
+                  new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), text))));
+    }
+    return answer;
+  }
+
+  private Optional<String> nextId(RunningProcess process, Client client, Attempts attempts)
+      throws TException {
+    Supplier<Optional<String>> source = ids.get(process.ref());
+    if (source == null) {
+      try {
+        source = preparation.refusesRepeats(process, client) ? newIds() : Optional::empty;
+      } catch (TException e) {
+        if (attempts.preparationBroke) {
+          // A process whose Java is too old for the module closes the connection each time.
+          LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
+          ids.putIfAbsent(process.ref(), Optional::empty);
+        }
+        attempts.preparationBroke = true;
+        throw e;
+      }
+      ids.put(process.ref(), source);
+    }
+    return source.get();
+  }
+
+  private static Supplier<Optional<String>> newIds() {
+    String sender = UUID.randomUUID().toString();
+    AtomicInteger runs = new AtomicInteger();
+    return () -> Optional.of(ReceivedParagraphs.mark(sender, runs.incrementAndGet()));
+  }
+
+  /** After an outage. Zeppelin makes no further attempt after this exception. */
+  private void requireStillWanted() throws InterpreterRPCException {
+    try {
+      permission.require();
+    } catch (InterpreterException e) {
+
+      InterpreterRPCException refusal = new InterpreterRPCException(e.getMessage());
+      refusal.initCause(e);
+      throw refusal;
+    }
+    if (current.running() != null && current.hasStopped()) {
+      throw new InterpreterRPCException("The run was cancelled before its process received it");
+    }
+  }
+
+  /** Zeppelin takes this status from the process. */
+  private boolean wasSeenRunning() {
+    return current.running() != null && current.running().getStatus() == Job.Status.RUNNING;
+  }
+
+  private static boolean isUnknown(RemoteInterpreterResult answer) {
+    return InterpreterResult.Code.ERROR.name().equals(answer.getCode())
+        && answer.getMsgSize() == 1
+        && UNKNOWN_RUN.equals(answer.getMsg().get(0).getData());
+  }
+
+  /** Sets a local property of a request, which shares its map with the paragraph. */
+  public static void setProperty(RemoteInterpreterContext context, String name, String value) {
+    Map<String, String> properties = new HashMap<>(context.getLocalProperties());
+    properties.put(name, value);
+    context.setLocalProperties(properties);
+  }
+
+  /** The calls for one paragraph on one connection. */
+  private static final class Request {
+    private final Client client;
+    private final String sessionId;
+    private final String className;
+    private final String code;
+    private final RemoteInterpreterContext context;
+
+    Request(
+        Client client,
+        String sessionId,
+        String className,
+        String code,
+        RemoteInterpreterContext context) {
+      this.client = client;
+      this.sessionId = sessionId;
+      this.className = className;
+      this.code = code;
+      this.context = context;
+    }
+
+    RemoteInterpreterResult run(Optional<String> id) throws TException {
+      RemoteInterpreterContext run = context.deepCopy();
+      id.ifPresent(value -> setProperty(run, ReceivedParagraphs.RUN_ID, value));
+      try {
+        return finalAnswer(call(code, run), id);
+      } catch (InterpreterRPCException e) {
+        if (!String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.REPEATED)) {
+          throw e;
+        }
+        return result(id);
+      }
+    }
+
+    /** Waits for the job that the process has already. */
+    RemoteInterpreterResult result(Optional<String> id) throws TException {
+      return finalAnswer(ask(id), id);
+    }
+
+    /**
+     * The agent is not in a process, so its {@code Job.isTerminated} can be true for a job that is
+     * starting. It then answers without a result. A job starts once, so the second answer is final.
+     * For a job that was cancelled in the queue, it equals the first.
+     */
+    private RemoteInterpreterResult finalAnswer(RemoteInterpreterResult answer, Optional<String> id)
+        throws TException {
+      if (!InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
+          || answer.getMsgSize() > 0) {
+        return answer;
+      }
+      LOGGER.info(
+          "Run answered without a result, asking its process again paragraph={} note={}",
+          context.getParagraphId(),
+          context.getNoteId());
+      RemoteInterpreterResult second = ask(id);
+      // With zeppelin.interpreter.result.cache=0, the process has forgotten the job.
+      return isUnknown(second) ? answer : second;
+    }
+
+    private RemoteInterpreterResult ask(Optional<String> id) throws TException {
+      RemoteInterpreterContext question = context.deepCopy();
+      setProperty(question, CurrentParagraph.RECOVER, "true");
+      id.ifPresent(question::setParagraphId);
+      return call("", question);
+    }
+
+    /** Not {@code client.interpret}, whose hook leads here. */
+    private RemoteInterpreterResult call(String text, RemoteInterpreterContext sent)
+        throws TException {
+      client.send_interpret(sessionId, className, text, sent);
+      return client.recv_interpret();
+    }
+  }
+}
