@@ -77,6 +77,10 @@ helpers=$root/zeppelin-cluster/target/test-classes
 main=org.apache.zeppelin.clustering.transcript.Main
 [[ -f $classes/${main//.//}.class ]] || maven 'Building'
 
+# Each note that has run as a whole keeps a thread of this pool, and Zeppelin's default is 100.
+options=${ZEPPELIN_JAVA_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}
+export ZEPPELIN_JAVA_OPTS="-Dzeppelin.scheduler.threadpool.size=10000 $options"
+
 # Zeppelin's libraries contain the JSON parser that the program needs.
 # Zeppelin closes an idle connection after 30 s, and a POST that uses it at that moment fails.
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.zeppelin=$zeppelin" \
