@@ -175,6 +175,30 @@ public class DistantProcessIT {
     cluster.script("start", String.valueOf(manager));
   }
 
+  /** The process still has the result of the paragraph's first run. */
+  @Test
+  public void aParagraphThatIsLostOnItsWayIsSentAgain() throws Exception {
+    cluster.run(1, "%sample pid").success();
+    int carrier = manager(1);
+    int owner = not(carrier);
+    // Otherwise, the run would wait for its manager before it is sent.
+    cluster.script("drain", String.valueOf(carrier));
+    Path file = FOLDER.getRoot().toPath().resolve("lost");
+    String[] run = begin(owner, file);
+    awaitAllOf(owner, run, file);
+    Files.delete(file);
+
+    cluster.script("pause", String.valueOf(carrier));
+    try {
+      cluster.start(owner, run[0], run[1]);
+      cluster.note(owner, "saved while the request is on its way", "%sample pid");
+    } finally {
+      cluster.script("kill", String.valueOf(carrier));
+      cluster.script("start", String.valueOf(carrier));
+    }
+    awaitAllOf(owner, run, file);
+  }
+
   @Test
   public void aRunSurvivesTheStopOfTheDrainedManagerOfItsProcess() throws Exception {
     cluster.run(1, "%sample pid").success();

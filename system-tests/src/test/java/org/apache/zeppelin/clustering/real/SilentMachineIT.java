@@ -172,9 +172,9 @@ public class SilentMachineIT {
     assertEquals("42", new Started(3, ofSick, get("blip")).awaitEnd("FINISHED"));
   }
 
-  /** Each run has an open connection, and its process has the result of the run before. */
+  /** No server has noticed the outage yet. */
   @Test
-  public void aParagraphThatIsSentIntoAnOutageRunsOnce() throws Exception {
+  public void aParagraphThatIsStartedInAnOutageRunsOnce() throws Exception {
     onMachine3("sent");
     List<Started> runs = new ArrayList<>();
     for (int owner = 1; owner <= 2; owner++) {
