@@ -11,6 +11,10 @@ import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
@@ -68,18 +73,34 @@ public final class NoteFiles {
     if (first == json.length) {
       return json;
     }
-    StringBuilder text = new StringBuilder(json.length);
-    new String(json, UTF_8)
-        .chars()
-        .forEach(
-            c -> {
-              if (c > DELETE) {
-                text.append("\\u").append(Integer.toHexString(0x10000 | c), 1, 5);
-              } else {
-                text.append((char) c);
-              }
-            });
-    return text.toString().getBytes(UTF_8);
+    // Counts first: texts in between would need ten times the memory of a large note.
+    int[] length = {0};
+    escape(json, c -> length[0]++);
+    ByteBuffer escaped = ByteBuffer.allocate(length[0]);
+    escape(json, c -> escaped.put((byte) c));
+    return escaped.array();
+  }
+
+  private static void escape(byte[] json, IntConsumer to) {
+    CharsetDecoder decoder = UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+    ByteBuffer bytes = ByteBuffer.wrap(json);
+    CharBuffer chars = CharBuffer.allocate(4096);
+    while (bytes.hasRemaining()) {
+      decoder.decode(bytes, chars.clear(), true);
+      chars.flip();
+      while (chars.hasRemaining()) {
+        char c = chars.get();
+        if (c > DELETE) {
+          to.accept('\\');
+          to.accept('u');
+          for (int shift = 12; shift >= 0; shift -= 4) {
+            to.accept(Character.forDigit((c >> shift) & 0xf, 16));
+          }
+        } else {
+          to.accept(c);
+        }
+      }
+    }
   }
 
   static byte[] json(Object value) {
