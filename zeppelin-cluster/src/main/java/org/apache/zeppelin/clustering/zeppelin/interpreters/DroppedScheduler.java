@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.release.JobQueue;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.Scheduler;
@@ -67,12 +68,13 @@ final class DroppedScheduler {
     ended.forEach(job -> job.setStatus(Job.Status.ABORT));
   }
 
-  /** True if a job of the group runs or waits in the scheduler. */
-  static boolean hasJobs(String interpreterGroupId, Scheduler scheduler) {
-    return jobs(scheduler).stream()
+  /** True if a job of the group runs or waits. */
+  static boolean hasJobs(ManagedInterpreterGroup group) {
+    return List.copyOf(group.values()).stream()
+        .flatMap(List::stream)
+        .flatMap(interpreter -> jobs(interpreter.getScheduler()).stream())
         .anyMatch(
-            job ->
-                (job.getStatus().isPending() || job.isRunning()) && isOf(interpreterGroupId, job));
+            job -> (job.getStatus().isPending() || job.isRunning()) && isOf(group.getId(), job));
   }
 
   private static boolean isQueued(Job<?> job) {

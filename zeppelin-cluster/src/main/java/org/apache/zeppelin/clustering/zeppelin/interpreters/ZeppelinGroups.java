@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.release.GroupProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.UnlistedGroups;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -93,6 +94,7 @@ public final class ZeppelinGroups implements LocalGroups {
       return UnlistedGroups.create(setting(request), request.interpreterGroupId());
     }
     ManagedInterpreterGroup group = group(request);
+    dropUnusedLaunch(group.getId(), epoch - 1);
     if (group.getRemoteInterpreterProcess() != null) {
       forget(group.getId(), epoch - 1, "a new process is being started");
       settings.removeInterpreterGroup(group.getId());
@@ -150,7 +152,31 @@ public final class ZeppelinGroups implements LocalGroups {
 
   @Override
   public void forget(String interpreterGroupId, long epoch, String reason) {
+    dropUnusedLaunch(interpreterGroupId, epoch);
     remove(interpreterGroupId, epoch, reason, session -> {}).ifPresent(place -> place.end(reason));
+  }
+
+  /**
+   * Separates a group with runs from a process that was launched here, but that no run has reached.
+   * The runs then wait for the next process, as they do if another server launches it.
+   */
+  private void dropUnusedLaunch(String interpreterGroupId, long epoch) {
+    ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
+    if (group == null
+        || !epochsHere.containsKey(interpreterGroupId)
+        || inPlace.get(interpreterGroupId).isPresent()
+        || !DroppedScheduler.hasJobs(group)) {
+      return;
+    }
+    epochsHere.computeIfPresent(
+        interpreterGroupId,
+        (id, here) -> {
+          if (here > epoch) {
+            return here;
+          }
+          GroupProcess.clear(group);
+          return null;
+        });
   }
 
   @Override

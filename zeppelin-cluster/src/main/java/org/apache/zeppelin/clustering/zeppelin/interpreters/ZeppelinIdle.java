@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
-import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -68,11 +67,7 @@ public final class ZeppelinIdle implements LocalIdle {
   @Override
   public boolean hasJobs(String interpreterGroupId) {
     ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
-    return group != null
-        && List.copyOf(group.values()).stream()
-            .flatMap(List::stream)
-            .map(Interpreter::getScheduler)
-            .anyMatch(scheduler -> DroppedScheduler.hasJobs(interpreterGroupId, scheduler));
+    return group != null && DroppedScheduler.hasJobs(group);
   }
 
   @Override

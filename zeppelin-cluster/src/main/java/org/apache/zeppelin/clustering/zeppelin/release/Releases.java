@@ -69,6 +69,7 @@ public final class Releases {
             Websockets.session(release),
             JobQueue.QUEUE,
             UnlistedGroups.NEW,
+            GroupProcess.PROCESS,
             IndexWrites.ID,
             IndexWrites.DOCUMENT,
             IndexWrites.WRITER,

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotNull;
+import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
@@ -11,6 +13,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,44 @@ public class ZeppelinGroupsTest {
     groups.outdate(setting, 7);
     groups.forget(GROUP, 5, "its process has ended");
     verify(settings, times(2)).removeInterpreterGroup(GROUP);
+  }
+
+  /** The launch succeeds, but no majority records it. The first run then starts another process. */
+  @Test
+  public void queuedRunsOutliveAProcessThatNoRunHasUsed() throws Exception {
+    Job<?> queued = mock(Job.class);
+    when(queued.getId()).thenReturn("paragraph");
+    when(queued.getStatus()).thenReturn(Job.Status.PENDING);
+    OneByOne scheduler = new OneByOne();
+    scheduler.submit(queued);
+    sessionOfAnn(mock(RemoteInterpreter.class), scheduler);
+    inPlace.remove(GROUP, 5);
+    when(group.getRemoteInterpreterProcess()).thenCallRealMethod();
+    when(settings.getByName("sh")).thenReturn(setting);
+    when(setting.getOrCreateInterpreterGroup(any())).thenReturn(group);
+
+    launch(5);
+    groups.forget(GROUP, 5, "its process has ended");
+    assertNull(group.getRemoteInterpreterProcess());
+    launch(6);
+    // The next launch can also come before the end of the former process.
+    launch(7);
+    groups.forget(GROUP, 6, "its process has ended");
+    assertNotNull(group.getRemoteInterpreterProcess());
+    verify(queued, never()).setStatus(Job.Status.ABORT);
+    verify(settings, never()).removeInterpreterGroup(GROUP);
+
+    inPlace.put(new AttachedProcesses.Place(process(7), group.getRemoteInterpreterProcess()));
+    groups.forget(GROUP, 7, "its process has ended");
+    verify(queued).setStatus(Job.Status.ABORT);
+  }
+
+  private void launch(long epoch) throws Exception {
+    GroupRequest request = new GroupRequest(GROUP, "sh", "sh", "ann", "note", Map.of(), Set.of());
+    assertNull(groups.fresh(request, epoch).getRemoteInterpreterProcess());
+    Field process = ManagedInterpreterGroup.class.getDeclaredField("remoteInterpreterProcess");
+    process.setAccessible(true);
+    process.set(group, mock(RemoteInterpreterProcess.class));
   }
 
   /** Runs one job at a time. */
