@@ -9,9 +9,11 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
@@ -27,6 +29,7 @@ public class SilentMachineIT {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static RealCluster cluster;
+  private static Path dir;
   private static boolean python;
 
   /** A paragraph that was started. It is read through server 1. */
@@ -80,9 +83,10 @@ public class SilentMachineIT {
   @BeforeClass
   public static void up() throws Exception {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    dir = FOLDER.newFolder().toPath();
     cluster =
         RealCluster.onMachines(
-            FOLDER.newFolder().toPath(),
+            dir,
             3,
             "--set",
             "zeppelin.cluster.placement.policy=local-first",
@@ -269,6 +273,40 @@ public class SilentMachineIT {
     cluster.await(
         "its memory", () -> cluster.statusOfProcess("drained"), it -> it.has("memoryUsed"));
     assertEquals("42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
+  }
+
+  /** Without a server on its machine, the connections to a process are direct. */
+  @Test
+  public void aRunEndsAlthoughAFirewallResetsOnlyTheSideOfItsProcess() throws Exception {
+    assumeTrue("nft is missing", Shell.works("nft", "--version"));
+    String note = onMachine3("walled");
+    cluster.script("drain", "3");
+    cluster.script("stop", "3");
+    try {
+      Started running = printing(1, note, "walled");
+      on("touch /tmp/walled-second");
+      // Only the result is that long. Probes and requests for the status get their answers.
+      firewall(
+          "add table ip wall; add chain ip wall out { type filter hook output priority 0; };"
+              + " add rule ip wall out tcp sport "
+              + cluster.process(1, "walled").get("port")
+              + " ip length > 150 counter reject with tcp reset");
+      try {
+        on("touch /tmp/walled-third");
+        cluster.await("a reset", () -> firewall("list ruleset"), it -> !it.contains("packets 0"));
+      } finally {
+        firewall("delete table ip wall");
+      }
+      assertEquals("one\ntwo\nthree", running.awaitEnd("FINISHED"));
+      assertEquals("begun", on("cat /tmp/" + note));
+    } finally {
+      cluster.script("start", "3");
+    }
+  }
+
+  private static String firewall(String commands) throws IOException, InterruptedException {
+    return Shell.run(
+        RealCluster.machineScript(), "run-as-root", dir + "/machines/3", "nft", commands);
   }
 
   /** Creates a setting with a session for each note, and returns the note that has started it. */

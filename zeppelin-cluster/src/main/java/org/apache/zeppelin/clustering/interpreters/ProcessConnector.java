@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.rpc.KeepAlive;
 import org.apache.zeppelin.clustering.rpc.TunnelClients;
 import org.apache.zeppelin.clustering.rpc.TunnelRefusedException;
 import org.apache.zeppelin.clustering.rpc.TunnelRefusedException.Reason;
@@ -162,6 +163,8 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
+      // A run sends nothing while it waits, and a firewall can reset only the other side.
+      KeepAlive.set(socket);
       socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
       return ProcessConnection.inClear(socket);
     } catch (IOException e) {

@@ -6,7 +6,7 @@ import java.net.Socket;
 import jdk.net.ExtendedSocketOptions;
 
 /** Configures TCP keep-alive so that a lost peer is detected within a minute. */
-final class KeepAlive {
+public final class KeepAlive {
 
   private static final int IDLE_SECONDS = 30;
   private static final int INTERVAL_SECONDS = 10;
@@ -14,7 +14,7 @@ final class KeepAlive {
 
   private KeepAlive() {}
 
-  static void set(Socket socket) throws IOException {
+  public static void set(Socket socket) throws IOException {
     socket.setKeepAlive(true);
     // Not every operating system has these options. The default idle time is two hours.
     if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {

@@ -20,7 +20,6 @@ import org.apache.thrift.transport.TSocket;
 import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnection;
-import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
@@ -76,30 +75,6 @@ final class ProcessCalls {
     this.opener = opener;
     this.places = new Semaphore(maxConnections);
     this.nanoTicker = nanoTicker;
-  }
-
-  /**
-   * Creates the calls to the process at an address.
-   *
-   * @param connector empty when servers have no certificates
-   * @return empty when Zeppelin must call the process itself, because the process is on this
-   *     machine or calls do not use TLS
-   */
-  static Optional<ProcessCalls> to(
-      Optional<ProcessConnector> connector,
-      String interpreterGroupId,
-      String host,
-      int port,
-      int maxConnections) {
-    return connector
-        .filter(c -> c.handles(host))
-        .map(
-            c ->
-                new ProcessCalls(
-                    interpreterGroupId + " at " + host + ":" + port,
-                    maxConnections,
-                    wanted -> c.connect(interpreterGroupId, host, port, wanted),
-                    System::nanoTime));
   }
 
   /**

@@ -68,7 +68,14 @@ public final class ProcessLinks {
   UnownedProcess to(
       String settingName, String interpreterGroupId, String host, int port, boolean owned) {
     return new UnownedProcess(
-        ProcessCalls.to(connector, interpreterGroupId, host, port, CONNECTIONS),
+        opener(interpreterGroupId, host, port)
+            .map(
+                opener ->
+                    new ProcessCalls(
+                        interpreterGroupId + " at " + host + ":" + port,
+                        CONNECTIONS,
+                        opener,
+                        System::nanoTime)),
         settingName,
         interpreterGroupId,
         CONNECT_MILLIS,
@@ -92,7 +99,7 @@ public final class ProcessLinks {
     RemoteInterpreterProcess own = group.getRemoteInterpreterProcess();
     int poolSize = number(properties, POOL_SIZE, DEFAULT_POOL_SIZE);
     Optional<ProcessCalls> calls =
-        opener(process)
+        opener(process.interpreterGroupId(), process.host(), process.port())
             .map(
                 opener ->
                     new ProcessCalls(
@@ -126,16 +133,13 @@ public final class ProcessLinks {
   }
 
   /** Empty for a process on this machine. Zeppelin's own connections have no timeout. */
-  private Optional<ProcessCalls.Opener> opener(RunningProcess process) {
-    String host = process.host();
+  private Optional<ProcessCalls.Opener> opener(String interpreterGroupId, String host, int port) {
     if (throughServers(host)) {
-      return Optional.of(
-          wanted ->
-              connector.get().connect(process.interpreterGroupId(), host, process.port(), wanted));
+      return Optional.of(wanted -> connector.get().connect(interpreterGroupId, host, port, wanted));
     }
     return FormerProcesses.isLocal(host)
         ? Optional.empty()
-        : Optional.of(wanted -> ProcessConnector.inClear(host, process.port()));
+        : Optional.of(wanted -> ProcessConnector.inClear(host, port));
   }
 
   private static int number(Properties properties, String name, int otherwise) {

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.interpreters.ProcessConnection;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.KeepAlive;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
@@ -233,7 +234,7 @@ public final class SharedValues implements AutoCloseable {
       }
       Socket socket = new Socket();
       keep(socket);
-      socket.setKeepAlive(true);
+      KeepAlive.set(socket);
       socket.setTcpNoDelay(true);
       socket.connect(new InetSocketAddress(process.getHost(), process.getPort()), CONNECT_MILLIS);
       return socket;
