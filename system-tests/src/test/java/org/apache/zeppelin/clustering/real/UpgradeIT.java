@@ -171,6 +171,26 @@ public class UpgradeIT {
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
       String reason = ann.run(2, "%idle pid").afresh;
       assertTrue(reason, reason.contains("without use"));
+      useReleasedCommandLine(cluster);
+    }
+  }
+
+  private void useReleasedCommandLine(RealCluster cluster) throws Exception {
+    // Only the owner can read a temporary file.
+    Path login = Files.createTempFile(folder.getRoot().toPath(), "login", "");
+    Files.writeString(login, "ann:spring");
+    String jar = releasedJar("c87ebdd7");
+    Map<List<String>, String> expected =
+        Map.of(
+            List.of("servers"), ann.server(1, SERVERS).get("id").getAsString(),
+            List.of("processes"), "used",
+            List.of("backup", folder.newFolder().toString()), "is complete");
+    for (Map.Entry<List<String>, String> each : expected.entrySet()) {
+      List<String> command = CommandLine.command(each.getKey().toArray(new String[0]));
+      command.set(command.indexOf("-jar") + 1, jar);
+      command.addAll(List.of("--url", cluster.url(1), "--login", login.toString()));
+      String output = cluster.execute(command);
+      assertTrue(output, output.contains(each.getValue()));
     }
   }
 
