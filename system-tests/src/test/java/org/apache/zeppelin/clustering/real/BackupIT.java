@@ -85,11 +85,27 @@ public class BackupIT {
 
     Path second = folder.newFolder().toPath();
     restore(second, backup, "n1/notebook", "zeppelin.cluster.addr=127.0.0.1:6000");
+    // As in a container, where this file is on no volume.
+    Files.delete(second.resolve("n1/conf/helium.json"));
     String files = "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
     try (RealCluster cluster =
         RealCluster.up(second, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", files)) {
       cluster.awaitOnline(1);
       cluster.await("the same paths", () -> paths(cluster), paths::equals);
+      // Before anything opens the notes.
+      cluster.await(
+          "all notes in the search",
+          () -> cluster.get(1, "/notebook/search?q=last").toString(),
+          hits -> ids.values().stream().allMatch(hits::contains));
+      cluster.await(
+          "no md",
+          () -> cluster.call(1, "GET", "/interpreter/setting/md", null).statusCode(),
+          status -> status == 404);
+      cluster.await("Helium", () -> cluster.raw(1, "/helium/config"), all -> all.contains("UTC"));
+      assertEquals(content, content(cluster));
+
+      restoreOneNote(cluster, second, backup);
+      assertEquals(paths, paths(cluster));
       assertEquals(content, content(cluster));
     }
 
@@ -119,6 +135,31 @@ public class BackupIT {
     }
 
     restoreDamaged(backup);
+  }
+
+  private void restoreOneNote(RealCluster cluster, Path dir, Path backup) throws Exception {
+    String id = ids.get("Top 5% users");
+    cluster.await(
+        "the import", () -> cluster.log(1), log -> log.contains("Import of notes completed"));
+    cluster.delete(1, "/notebook/" + id);
+    // The permissions are deleted a moment later.
+    Map<String, String> dryRun =
+        Map.of("id", id, "path", "/free", "text", "{\"paragraphs\":[]}", "dryRun", "true");
+    cluster.await(
+        "the removal",
+        () -> cluster.call(1, "POST", "/cluster/import", dryRun).body(),
+        answer -> answer.contains("added"));
+    String output =
+        run(
+            dir,
+            0,
+            "restore",
+            backup.toString(),
+            "--only",
+            "/Top 5% users",
+            "--url",
+            cluster.url(1));
+    assertTrue(output, output.contains("added /Top 5% users (" + id + ")"));
   }
 
   private void restoreDamaged(Path backup) throws Exception {
@@ -179,6 +220,12 @@ public class BackupIT {
       }
       cluster.paragraph(1, id, "%sample echo last");
     }
+    cluster.delete(1, "/interpreter/setting/md");
+    assertEquals(
+        200,
+        cluster
+            .callText(1, "POST", "/helium/config/clock/test:clock:1", "{\"zone\":\"UTC\"}")
+            .statusCode());
     cluster.changeSetting(1, "sample", each -> ZeppelinClient.setProperty(each, "tuned", "größer"));
     cluster.put(1, "/credential", Map.of("entity", "db", "username", "ann", "password", "früh"));
     cluster.post(

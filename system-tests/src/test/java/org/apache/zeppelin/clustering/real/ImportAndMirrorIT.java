@@ -250,6 +250,36 @@ public class ImportAndMirrorIT {
   }
 
   @Test
+  public void restoreOfAFolderAddsTheRemovedNoteAndKeepsTheNewerOne() throws Exception {
+    String id = bob.note(2, "pay/gone", "%sample echo gone");
+    String newer = bob.note(2, "pay/newer", "%sample echo old");
+    bob.post(2, "/notebook/cron/" + id, Map.of("cron", "0 0 3 29 2 ?", "releaseResource", false));
+    JsonElement permissions = bob.get(1, "/notebook/" + id + "/permissions");
+    String backup = FOLDER.newFolder().toString();
+    // Saves the note with its schedule.
+    bob.paragraph(2, id, "%sample echo more");
+    ann.post(1, "/cluster/backup", Map.of("directory", backup));
+    bob.delete(2, "/notebook/" + id);
+    bob.paragraph(2, newer, "%sample echo later");
+    Map<String, String> dryRun =
+        Map.of("id", id, "path", "/pay/gone", "text", note(id, ""), "dryRun", "true");
+    awaitText(() -> ann.post(1, "/cluster/import", dryRun), "added");
+    Map<String, String> request = Map.of("directory", backup, "only", "/pay");
+    assertEquals(403, bob.call(1, "POST", "/cluster/restore", request).statusCode());
+
+    assertHas(ann.post(1, "/cluster/restore", request), "kept");
+
+    assertHas(bob.get(2, "/notebook/" + id), "echo gone");
+    assertEquals(permissions, bob.get(2, "/notebook/" + id + "/permissions"));
+    assertHas(bob.get(2, "/notebook/cron/" + id), "0 0 3 29 2 ?");
+    assertHas(bob.get(2, "/notebook/" + newer), "echo later");
+    assertHas(
+        ann.post(
+            1, "/cluster/restore", Map.of("directory", backup, "only", newer, "replace", true)),
+        "updated");
+  }
+
+  @Test
   public void jupyterNotebookIsImportedOnceUnderItsName() throws Exception {
     Path files = FOLDER.newFolder().toPath();
     String json =

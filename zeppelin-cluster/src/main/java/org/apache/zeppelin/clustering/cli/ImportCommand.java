@@ -59,6 +59,9 @@ final class ImportCommand extends ClusterCommand {
   @Option(names = "--dry-run", description = "only show what would change")
   private boolean dryRun;
 
+  @Option(names = "--replace", description = "let the files of a backup replace changed notes")
+  private boolean replace;
+
   private final List<NoteFile> files = new ArrayList<>();
 
   private final SavedPermissions saved = new SavedPermissions();
@@ -159,6 +162,18 @@ final class ImportCommand extends ClusterCommand {
         Json permissions = note.permissions.get().get(note.id);
         request =
             request.with("backup", Json.object("text", text).with("permissions", permissions));
+        if (!permissions.isAbsent() && !replace) {
+          String effect =
+              client.post("import", request.with("dryRun", "true")).body().get("result").text();
+          if (effect.equals("updated")) {
+            failures.put(
+                note.name, "The note has changed since the backup. Use --replace to reset it");
+            return "failed";
+          }
+          if (dryRun || effect.equals("unchanged")) {
+            return effect;
+          }
+        }
       } else {
         request = request.with("text", text);
       }

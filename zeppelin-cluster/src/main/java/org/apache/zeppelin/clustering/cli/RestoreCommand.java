@@ -3,24 +3,30 @@ package org.apache.zeppelin.clustering.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a backup the data of the server on this machine. */
+/** Makes a backup the data of the server on this machine, or gets single notes back. */
 @Command(
     name = "restore",
     description = {
       "Verifies a backup, and copies it to the stopped server on this machine. Run this as the user"
           + " that runs Zeppelin, while all servers are stopped.",
-      "Nothing is deleted. Former data move to folders named .before-restore-TIME."
+      "Nothing is deleted. Former data move to folders named .before-restore-TIME.",
+      "With --only, adds a removed note or folder to the running cluster instead. BACKUP is then an"
+          + " absolute path on the server at the first address of --url."
     })
 final class RestoreCommand implements Callable<Integer> {
 
@@ -40,12 +46,31 @@ final class RestoreCommand implements Callable<Integer> {
       description = "directory of Zeppelin (default: $ZEPPELIN_HOME)")
   private Path home;
 
+  @Option(
+      names = "--only",
+      paramLabel = "PATH_OR_ID",
+      description = "restore only this note or folder, with permissions, revisions and schedules")
+  private String only;
+
+  @Option(names = "--replace", description = "with --only: existing notes get their older text")
+  private boolean replace;
+
+  @Mixin private ConnectionOptions connection;
+
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
     if (empty == (backup != null)) {
       throw new CommandException(ExitStatus.USAGE, "Specify either BACKUP or --empty");
+    }
+    if (only != null) {
+      return restorePart();
+    }
+    for (String option : List.of("--replace", "--url", "--login", "--ca")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new CommandException(ExitStatus.USAGE, option + " needs --only");
+      }
     }
     String main = StoppedServer.class.getName();
     List<String> command =
@@ -56,5 +81,36 @@ final class RestoreCommand implements Callable<Integer> {
                 force ? StoppedServer.FORCE : StoppedServer.RESTORE,
                 backup.toAbsolutePath().normalize().toString());
     return new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());
+  }
+
+  private int restorePart() throws CommandException, InterruptedException {
+    if (empty) {
+      throw new CommandException(ExitStatus.USAGE, "--only needs BACKUP instead of --empty");
+    }
+    Json request =
+        Json.object("directory", backup.toString())
+            .with("only", only)
+            .with("replace", String.valueOf(replace))
+            .with("force", String.valueOf(force));
+    Json answer = connection.client().postToFirst("restore", request, Duration.ofDays(1)).body();
+    int status = ExitStatus.OK;
+    for (Json note : answer.get("notes").items()) {
+      String result = note.get("result").text();
+      String line = result + " " + note.get("path").text() + " (" + note.get("id").text() + ")";
+      if (result.equals("failed")) {
+        status = ExitStatus.PROBLEM;
+        line += ": " + note.get("reason").text();
+      } else if (result.equals("kept")) {
+        line += ": The note exists. Use --replace to get its text from the backup";
+      }
+      say(line);
+    }
+    answer.get("lacks").items().forEach(lack -> say("The backup lacks: " + lack.text()));
+    return status;
+  }
+
+  private void say(String line) {
+    spec.commandLine().getOut().println(Words.printable(line));
+    spec.commandLine().getOut().flush();
   }
 }

@@ -54,6 +54,7 @@ public final class SharedSettings implements AutoCloseable {
   private final Map<String, SettingState> followed = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> compared = new CompletableFuture<>();
   private final ScheduledExecutorService executor = DaemonThreads.scheduler("cluster-settings");
+  private final Map<String, Optional<String>> restored = new ConcurrentHashMap<>();
   private boolean live;
   private Watch watch;
 
@@ -86,6 +87,16 @@ public final class SharedSettings implements AutoCloseable {
     this.report = report;
     this.waitMillis = waitMillis;
     this.progress = new LogProgress(nanoTicker);
+  }
+
+  /**
+   * Adds settings of a backup, which replace only defaults. Call this before {@link #start}.
+   *
+   * @param settings by key; empty for a removed one. Keys with other prefixes are ignored
+   */
+  public void restore(Map<String, Optional<String>> settings) {
+    restored.putAll(settings);
+    restored.keySet().removeIf(key -> local.prefixes().stream().noneMatch(key::startsWith));
   }
 
   /**
@@ -155,6 +166,7 @@ public final class SharedSettings implements AutoCloseable {
    */
   private void replaceDefaults() throws IOException {
     synchronized (following) {
+      restored.forEach(this::commitRestored);
       Map<String, String> conflicts = new HashMap<>();
       for (Map.Entry<String, String> mine : local.all().entrySet()) {
         String key = mine.getKey();
@@ -164,6 +176,16 @@ public final class SharedSettings implements AutoCloseable {
       }
       report.conflicts(conflicts);
     }
+  }
+
+  private void commitRestored(String key, Optional<String> json) {
+    metadata.update(
+        Blocking.await(metadata.get(key)),
+        entry ->
+            entry.isEmpty()
+                    || entry.flatMap(SettingCommands::json).filter(local::isUntouched).isPresent()
+                ? write(key, entry, json)
+                : List.of());
   }
 
   /** Returns false if the cluster keeps another value. */

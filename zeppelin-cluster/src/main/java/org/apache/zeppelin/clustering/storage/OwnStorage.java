@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
@@ -205,8 +206,16 @@ public final class OwnStorage implements AutoCloseable {
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
   public void importNote(String noteId, long claim, String path, byte[] text) throws IOException {
-    texts.save(noteId, claim, List.of(EntryCommands.found(noteId, 0, path)), text);
+    texts.save(noteId, claim, ofImported(noteId, path), text);
     texts.forget(noteId);
+  }
+
+  /** A note of a backup counts as opened, so that every server adds it to its search index. */
+  private List<Command> ofImported(String noteId, String path) {
+    Command found = EntryCommands.found(noteId, 0, path);
+    return formerPaths.containsKey(noteId)
+        ? List.of(found, OpenedNotes.record(noteId))
+        : List.of(found);
   }
 
   /**
@@ -218,7 +227,7 @@ public final class OwnStorage implements AutoCloseable {
   public void importNotes(long claim, Map<String, String> paths, Map<String, byte[]> texts)
       throws IOException {
     List<Command> found = new ArrayList<>();
-    paths.forEach((noteId, path) -> found.add(EntryCommands.found(noteId, 0, path)));
+    paths.forEach((noteId, path) -> found.addAll(ofImported(noteId, path)));
     committer.saveNew(claim, texts, found);
   }
 
@@ -319,8 +328,8 @@ public final class OwnStorage implements AutoCloseable {
   }
 
   /**
-   * Adds a revision from another storage to a new note. The note is not in the tree of notes before
-   * it is {@link #importNote imported}.
+   * Adds a revision from another storage to a new note. This replaces the stored text, so the
+   * caller saves or {@link #importNote imports} the note afterwards.
    *
    * @param claim log index of this server's claim on the note
    * @param name id, message and time of the revision

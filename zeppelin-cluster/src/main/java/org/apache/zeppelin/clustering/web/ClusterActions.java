@@ -2,19 +2,23 @@
 package org.apache.zeppelin.clustering.web;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 
 /**
@@ -41,7 +45,6 @@ public final class ClusterActions {
   }
 
   /** Adds or updates a note from a file. */
-  @FunctionalInterface
   public interface Import {
     /**
      * @param id of the note; empty for the note with this path
@@ -56,6 +59,17 @@ public final class ClusterActions {
         Optional<Permission> permission,
         boolean dryRun,
         String user)
+        throws IOException;
+
+    /**
+     * Adds the missing notes of a backup, with their revisions.
+     *
+     * @param permissions by note id
+     * @param replace true to give existing notes their text from the backup
+     * @return for each note its id, path and result, and the reason if the result is "failed"
+     */
+    List<Map<String, String>> restore(
+        BackupPart part, Function<String, Permission> permissions, boolean replace, String user)
         throws IOException;
   }
 
@@ -136,11 +150,7 @@ public final class ClusterActions {
       throw new IllegalArgumentException(tooLarge(maxFileBytes));
     }
     JsonBody body = new JsonBody(content);
-    String dryRun = body.text("dryRun", "false");
-    if (!dryRun.matches("true|false")) {
-      throw new IllegalArgumentException("dryRun must be true or false");
-    }
-    boolean dry = Boolean.parseBoolean(dryRun);
+    boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
       return Outcome.done("", Map.of("backup", true, "maxBytes", maxFileBytes));
@@ -150,18 +160,49 @@ public final class ClusterActions {
     if (text.length() > maxFileBytes) {
       throw new IllegalArgumentException(tooLarge(maxFileBytes));
     }
-    Optional<Permission> permission = saved.map(each -> permission(each, user));
+    Optional<Permission> permission =
+        saved.map(each -> permission(each.object("permissions"), user));
     return Outcome.done("", ready.run(body.text("id", ""), path, text, permission, dry, user));
   }
 
+  /** Like {@link #act}, for {@code POST restore}. */
+  Outcome restore(byte[] content, String user) throws IOException {
+    Import ready = imports.get();
+    JsonBody body = new JsonBody(content);
+    Path directory = directory(body);
+    boolean replace = flag(body, "replace");
+    boolean force = flag(body, "force");
+    if (!Files.isDirectory(directory)) {
+      throw new IllegalArgumentException(
+          "This server has no directory " + directory + ". Use the server that has the backup");
+    }
+    BackupPart part = new BackupPart(directory, body.text("only", ""));
+    List<String> lacks = new ArrayList<>(BackupRestore.faults(directory));
+    if (!lacks.isEmpty() && !force) {
+      throw new IllegalArgumentException(
+          "Nothing was changed. Use another backup, or --force: " + String.join("; ", lacks));
+    }
+    lacks.addAll(BackupRestore.lacks(directory));
+    Optional<JsonBody> saved = new JsonBody(part.permissions()).object("authInfo");
+    List<Map<String, String>> notes =
+        ready.restore(
+            part, id -> permission(saved.flatMap(all -> all.object(id)), user), replace, user);
+    return Outcome.done("", Map.of("notes", notes, "lacks", lacks));
+  }
+
+  private static boolean flag(JsonBody body, String field) {
+    String value = body.text(field, "false");
+    if (!value.matches("true|false")) {
+      throw new IllegalArgumentException(field + " must be true or false");
+    }
+    return Boolean.parseBoolean(value);
+  }
+
   /** A note whose permissions the backup does not have is private to the administrator. */
-  private static Permission permission(JsonBody saved, String user) {
+  private static Permission permission(Optional<JsonBody> saved, String user) {
     Optional<JsonBody> known =
-        saved
-            .object("permissions")
-            .filter(
-                lists ->
-                    lists.names("owners").stream().noneMatch(name -> name.startsWith("nobody: ")));
+        saved.filter(
+            lists -> lists.names("owners").stream().noneMatch(name -> name.startsWith("nobody: ")));
     Set<String> administrator = Set.of(user.isBlank() ? "anonymous" : user);
     Permission permission = Permission.PUBLIC;
     for (Permission.Kind kind : Permission.Kind.values()) {

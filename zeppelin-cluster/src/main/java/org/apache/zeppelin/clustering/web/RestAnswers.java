@@ -115,6 +115,9 @@ public final class RestAnswers {
         return answer(
             actions.keep(path, new Viewer(asker.name(), rights.administers(asker), Set.of())));
       }
+      if (method.equals("POST") && path.equals("restore")) {
+        return answer(actions.restore(content, asker.name()));
+      }
       if (method.equals("POST") && path.equals("import")) {
         return answer(actions.importNote(content, asker.name()));
       }

@@ -152,6 +152,21 @@ public class ImportCommandTest {
   }
 
   @Test
+  public void aBackupResetsAChangedNoteOnlyOnRequest() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "{\"result\":\"updated\",\"backup\":true}");
+    write("notebook/pay_A.zpln", "{}");
+    write("conf/notebook-authorization.json", "{'authInfo':{'A':{'owners':['bob']}}}");
+    assertEquals(ExitStatus.PROBLEM, run("/notebook"));
+    assertEquals("true", last().get("dryRun").text());
+    assertEquals(
+        ExitStatus.OK,
+        Main.commandLine()
+            .execute("import", folder.getRoot() + "/notebook", "--replace", "--url", server.url()));
+    assertEquals("false", last().get("dryRun").text());
+  }
+
+  @Test
   public void anEarlierReleaseGetsNoBackup() throws IOException {
     server.close();
     server = new FakeServer().on("POST import", "null");

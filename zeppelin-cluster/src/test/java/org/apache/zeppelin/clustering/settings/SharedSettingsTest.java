@@ -129,6 +129,21 @@ public class SharedSettingsTest {
     awaitEverywhere(Map.of(A, "of 0", B, "of 2", REPOSITORY, "of 1"));
   }
 
+  @Test
+  public void aRestoredRemovalReplacesADefaultButNoLaterChange() throws Exception {
+    servers.forEach(server -> server.present.put(A, "default"));
+    servers.get(0).present.put(B, "created again");
+    shared
+        .get(1)
+        .restore(
+            Map.of(A, Optional.empty(), B, Optional.empty(), REPOSITORY, Optional.of("saved")));
+    for (SharedSettings each : shared) {
+      each.start();
+      each.version(A, 0);
+    }
+    awaitEverywhere(Map.of(B, "created again", REPOSITORY, "saved"));
+  }
+
   /** Each server is the one with the tuned setting for one key: first, second and last. */
   @Test
   public void aDefaultNeverReplacesATunedSettingAndOnlyTwoTunedOnesConflict() throws Exception {

@@ -8,13 +8,20 @@ import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 public class ClusterActionsTest {
 
@@ -28,12 +35,62 @@ public class ClusterActionsTest {
             backups.add(directory);
             return List.of();
           },
-          () ->
-              (id, path, text, permission, dryRun, user) ->
-                  Map.of("result", permission.map(each -> text + each).orElse("dry=" + dryRun)),
+          Echo::new,
           mock(ProcessActions.class),
           mock(Notices.class),
           100);
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  /** Answers with what it receives. */
+  private static final class Echo implements ClusterActions.Import {
+    @Override
+    public Map<String, String> run(
+        String id,
+        String path,
+        String text,
+        Optional<Permission> permission,
+        boolean dryRun,
+        String user) {
+      return Map.of("result", permission.map(each -> text + each).orElse("dry=" + dryRun));
+    }
+
+    @Override
+    public List<Map<String, String>> restore(
+        BackupPart part, Function<String, Permission> permissions, boolean replace, String user) {
+      List<Map<String, String>> notes = new ArrayList<>();
+      part.paths().forEach((id, path) -> notes.add(Map.of(path, permissions.apply(id).toString())));
+      return notes;
+    }
+  }
+
+  @Test
+  public void onlyTheChosenNotesOfAnIntactBackupAreRestored() throws IOException {
+    folder.newFolder("notebook", "team");
+    for (String name : List.of("team/a_A", "team/b_B", "teamwork_C")) {
+      folder.newFile("notebook/" + name + ".zpln");
+    }
+    Files.writeString(
+        folder.newFolder("conf").toPath().resolve("notebook-authorization.json"),
+        "{'authInfo':{'A':{'owners':['bob'],'readers':['cy'],'writers':[],'runners':[]}}}");
+    Object a = Map.of("/team/a", "{OWNERS=[bob], READERS=[cy], WRITERS=[], RUNNERS=[]}");
+    Object b = Map.of("/team/b", "{OWNERS=[ann], READERS=[ann], WRITERS=[ann], RUNNERS=[ann]}");
+    assertEquals(List.of(a, b), restoreOnly("'/team'"));
+    assertEquals(List.of(a), restoreOnly("'team/a'"));
+    assertEquals(List.of(b), restoreOnly("'B'"));
+    for (String wrong : List.of("''", "'/tea'", "'A','replace':'yes'")) {
+      assertThrows(IllegalArgumentException.class, () -> restoreOnly(wrong));
+    }
+    folder.newFile("backup.json");
+    assertThrows(IllegalArgumentException.class, () -> restoreOnly("'A'"));
+    assertEquals(List.of(a), restoreOnly("'A','force':true"));
+  }
+
+  private Object restoreOnly(String only) throws IOException {
+    String body = "{'directory':'" + folder.getRoot() + "','only':" + only + "}";
+    return ((Map<?, ?>) actions.restore(body.getBytes(StandardCharsets.UTF_8), "ann").body)
+        .get("notes");
+  }
 
   @Test
   public void aMisspelledDryRunImportsNothing() throws IOException {

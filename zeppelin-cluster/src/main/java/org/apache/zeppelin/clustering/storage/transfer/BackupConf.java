@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class BackupConf {
   static final String CREDENTIALS = "credentials.json";
   static final String HELIUM = "helium.json";
   static final List<String> FILES = List.of(PERMISSIONS, INTERPRETERS, CREDENTIALS, HELIUM);
+
+  /** A field of interpreter.json that Zeppelin ignores. */
+  static final String REMOVED = "removedInterpreters";
 
   /** For a note that is being removed. Zeppelin would make a note without an entry public. */
   private static final List<String> NOBODY = List.of("nobody: the backup has no permissions");
@@ -53,10 +57,11 @@ final class BackupConf {
 
   static byte[] interpreters(MetadataView view) {
     JsonObject settings = new JsonObject();
+    List<String> removed = new ArrayList<>();
     for (Entry entry : view.list(Keys.SETTING_PREFIX)) {
+      String id = entry.getKey().substring(Keys.SETTING_PREFIX.length());
       parse(entry.getValue().getSetting().getJson())
-          .ifPresent(
-              json -> settings.add(entry.getKey().substring(Keys.SETTING_PREFIX.length()), json));
+          .ifPresentOrElse(json -> settings.add(id, json), () -> removed.add(id));
     }
     JsonArray repositories = new JsonArray();
     for (Entry entry : view.list(Keys.REPOSITORY_PREFIX)) {
@@ -64,7 +69,13 @@ final class BackupConf {
           .ifPresent(json -> repositories.add(forAllReleases(json)));
     }
     return NoteFiles.json(
-        Map.of("interpreterSettings", settings, "interpreterRepositories", repositories));
+        Map.of(
+            "interpreterSettings",
+            settings,
+            "interpreterRepositories",
+            repositories,
+            REMOVED,
+            removed));
   }
 
   /** Empty if no server has used Helium. */

@@ -121,6 +121,7 @@ public final class BackupRestore {
     disk.createDirectory(staged);
     int notes = copyNotes(backup, staged);
     moveAside(List.copyOf(conf.keySet()), List.of(staged, backup.toRealPath()));
+    RestoredSettings.of(conf).ifPresent(content -> conf.put(RestoredSettings.FILE, content));
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
       Files.createDirectories(confFile(file.getKey()).getParent());
@@ -207,15 +208,20 @@ public final class BackupRestore {
     }
   }
 
-  /** Returns the number of notes. */
-  private int copyNotes(Path backup, Path to) throws IOException {
-    Path top = backup.resolve(NoteBackup.NOTES).toAbsolutePath().normalize();
+  /** The real paths by note id. */
+  static Map<String, String> recordedPaths(Path backup) throws IOException {
     Set<String> written =
         BackupManifest.read(backup).stream()
             .flatMap(manifest -> manifest.files.keySet().stream())
             .map(name -> name.substring(name.indexOf('/') + 1))
             .collect(Collectors.toSet());
-    Map<String, String> recorded = NoteFiles.paths(top, written);
+    return NoteFiles.paths(backup.resolve(NoteBackup.NOTES), written);
+  }
+
+  /** Returns the number of notes. */
+  private int copyNotes(Path backup, Path to) throws IOException {
+    Path top = backup.resolve(NoteBackup.NOTES).toAbsolutePath().normalize();
+    Map<String, String> recorded = recordedPaths(backup);
     Map<String, Path> notes = NoteFiles.notes(top);
     // The server can have another locale than this command. Names in ASCII can mean that it does.
     boolean ascii =
@@ -318,6 +324,7 @@ public final class BackupRestore {
       }
     }
     conf.forEach(name -> inTheWay.add(confFile(name)));
+    inTheWay.add(confFile(RestoredSettings.FILE));
     for (Path entry : inTheWay) {
       if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
         Path folder = entry.resolveSibling(aside);

@@ -8,10 +8,15 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -24,6 +29,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.words.Words;
@@ -122,9 +128,7 @@ public final class FileImport implements ClusterActions.Import {
             ? atPath.orElseGet(() -> NotebookDirectory.storedId(UUID.randomUUID().toString()))
             : NotebookDirectory.storedId(id);
     Note note = parse(noteId, path, text);
-    Optional<String> present =
-        Blocking.await(metadata.get(Keys.path(noteId)))
-            .map(entry -> entry.getValue().getPath().getPath());
+    Optional<String> present = presentPath(noteId);
     String result;
     if (present.isEmpty()) {
       requireFree(noteId, path, atPath);
@@ -144,6 +148,70 @@ public final class FileImport implements ClusterActions.Import {
       }
     }
     return Map.of("id", noteId, "result", result);
+  }
+
+  private Optional<String> presentPath(String noteId) {
+    return Blocking.await(metadata.get(Keys.path(noteId)))
+        .map(entry -> entry.getValue().getPath().getPath());
+  }
+
+  @Override
+  public List<Map<String, String>> restore(
+      BackupPart part, Function<String, Permission> permissions, boolean replace, String user)
+      throws IOException {
+    List<Map<String, String>> results = new ArrayList<>();
+    Optional<Path> git =
+        Optional.of(part.notebook()).filter(top -> Files.exists(top.resolve(".git")));
+    try (GitHistory history = new GitHistory(git, UTF_8)) {
+      history.open();
+      for (String id : part.paths().keySet()) {
+        Optional<String> present = presentPath(id);
+        String path = present.orElse(part.paths().get(id));
+        try {
+          String result = "kept";
+          if (present.isEmpty()) {
+            requireFree(id, path, member.noteAt(path));
+            addRestored(parse(id, path, part.text(id)), permissions.apply(id), history, user);
+            result = "added";
+          } else if (replace) {
+            result =
+                run(id, path, part.text(id), Optional.of(permissions.apply(id)), false, user)
+                    .get("result");
+          }
+          results.add(Map.of("id", id, "path", path, "result", result));
+        } catch (IOException | IllegalArgumentException e) {
+          String reason = String.valueOf(e.getMessage());
+          results.add(Map.of("id", id, "path", path, "result", "failed", "reason", reason));
+        }
+      }
+    }
+    return results;
+  }
+
+  /** The note is a draft until its save, so a crash leaves no note with the text of a revision. */
+  private void addRestored(Note note, Permission permission, GitHistory history, String user)
+      throws IOException {
+    String noteId = note.getId();
+    member.add(note, new AuthenticationInfo(user), permission);
+    try {
+      // An attempt that a crash has ended can have left some.
+      Set<String> stored = storage.revisionIds(noteId);
+      for (GitHistory.Version version : history.versions(noteId)) {
+        if (!stored.contains(version.id())) {
+          storage.importRevision(noteId, history.revision(version), history.text(version));
+        }
+      }
+    } catch (IOException e) {
+      throw new IOException(
+          "The note is back, but lacks revisions ("
+              + e.getMessage()
+              + "). To try again, remove the note first",
+          e);
+    } finally {
+      notes.saveNote(note, new AuthenticationInfo(user));
+      member.imported(noteId, true);
+    }
+    LOGGER.info("Note restored from a backup note={} user={}", noteId, Words.printable(user));
   }
 
   /** Converts a Jupyter notebook as Zeppelin's start page does. Returns other texts unchanged. */
@@ -197,7 +265,9 @@ public final class FileImport implements ClusterActions.Import {
     if (metadata.local().get(Keys.permission(noteId)).isPresent()) {
       // For example of a damaged file that the first import has left behind.
       throw new IllegalArgumentException(
-          "The cluster has permissions of a former note " + noteId + ". Give the file another id");
+          "The cluster has permissions of a former note "
+              + noteId
+              + ". Give the file another id, or try again if the note was just removed");
     }
     if (!path.startsWith("/")
         || Stream.of(path.substring(1).split("/", -1)).anyMatch(String::isBlank)) {

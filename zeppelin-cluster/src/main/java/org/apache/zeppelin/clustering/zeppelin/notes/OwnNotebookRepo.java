@@ -175,7 +175,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         .collect(Collectors.toSet());
   }
 
-  /** Adds a revision from the former storage to a note that is not in the tree yet. */
+  /** Adds a revision from the former storage or a backup to a note that is not saved yet. */
   void importRevision(String noteId, StoredRevision name, byte[] text) throws IOException {
     write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
   }

@@ -3,12 +3,15 @@ package org.apache.zeppelin.clustering.zeppelin.settings;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.OlderProcesses;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
 import org.apache.zeppelin.clustering.settings.SettingChange;
 import org.apache.zeppelin.clustering.settings.SharedSettings;
+import org.apache.zeppelin.clustering.storage.transfer.RestoredSettings;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -41,6 +44,10 @@ public final class SettingsOfMember implements AutoCloseable {
     this.shared = share(services, local, "interpreter.json");
     // Separately, because only the packages wait for format 2.
     this.packages = share(services, helium, "helium.json");
+    Map<String, Optional<String>> restored =
+        RestoredSettings.read(Path.of(services.settings().zeppelin().getConfigFSDir(true)));
+    shared.restore(restored);
+    packages.restore(restored);
     this.gateway = new SettingGateway(shared, settings, older);
   }
 

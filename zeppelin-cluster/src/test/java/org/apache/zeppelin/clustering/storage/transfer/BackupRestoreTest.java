@@ -203,6 +203,21 @@ public class BackupRestoreTest {
   }
 
   @Test
+  public void removalsAndHeliumPackagesWaitBesideTheSettingsUntilTheNextRestore()
+      throws IOException {
+    disk.save("A", "/a", note("a"));
+    export();
+    Files.writeString(backup.resolve("conf/interpreter.json"), "{'removedInterpreters':['sh']}");
+    Files.writeString(backup.resolve("conf/helium.json"), "{}");
+    restore().restore(backup, CLEAR);
+    assertEquals(
+        Map.of(Keys.setting("sh"), Optional.empty(), Keys.HELIUM_PACKAGES, Optional.of("{}")),
+        RestoredSettings.read(home.resolve("conf")));
+    restore().empty();
+    assertEquals(Map.of(), RestoredSettings.read(home.resolve("conf")));
+  }
+
+  @Test
   public void generatedNotesComeBackTheSame() throws Exception {
     Random random = new Random(31);
     Map<String, String> notes = new TreeMap<>();
