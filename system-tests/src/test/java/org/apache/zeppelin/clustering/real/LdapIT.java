@@ -22,6 +22,9 @@ public class LdapIT extends CompanyLogin {
   private static final String CONTEXT = "/team/zeppelin";
   private static final String BASE = "dc=example,dc=com";
 
+  /** More than Zeppelin reads by default. */
+  private static final int TEAMS_OF_JOE = 150;
+
   @Override
   String url(int server) {
     return "https://localhost:" + port(server) + CONTEXT;
@@ -56,6 +59,11 @@ public class LdapIT extends CompanyLogin {
         "of-ann",
         bob.cookie(COOKIE),
         ticket(bob, front).get("ticket").getAsString());
+
+    Visitor joe = new Visitor();
+    expect(200, logIn(joe, "joe"));
+    String roles = ticket(joe, front).get("roles").getAsString();
+    assertEquals(roles, TEAMS_OF_JOE, roles.split(",", -1).length);
   }
 
   private HttpResponse<String> logIn(Visitor visitor, String user) throws Exception {
@@ -136,7 +144,7 @@ public class LdapIT extends CompanyLogin {
     entries.add(entry("cn=zeppelin", "person", "sn: zeppelin", "userPassword: " + SECRET));
     entries.add(entry("ou=people", "organizationalUnit"));
     entries.add(entry("ou=groups", "organizationalUnit"));
-    for (String user : List.of("ann", "bob", "eve")) {
+    for (String user : List.of("ann", "bob", "eve", "joe")) {
       entries.add(
           entry(
               "uid=" + user + ",ou=people",
@@ -145,6 +153,14 @@ public class LdapIT extends CompanyLogin {
               "cn: " + user,
               "sn: " + user,
               "userPassword: of-" + user));
+    }
+    // The two groups that grant rights are the last of 1,000. slapd returns at most 500.
+    for (int team = 0; team < 998; team++) {
+      entries.add(
+          entry(
+              "cn=team" + team + ",ou=groups",
+              "groupOfNames",
+              member(team < TEAMS_OF_JOE ? "joe" : "other")));
     }
     entries.add(entry("cn=zeppelin-admins,ou=groups", "groupOfNames", member("ann")));
     entries.add(entry("cn=analysts,ou=groups", "groupOfNames", member("ann"), member("bob")));
