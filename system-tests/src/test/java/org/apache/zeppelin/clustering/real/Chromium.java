@@ -84,6 +84,18 @@ final class Chromium implements AutoCloseable {
     send("POST", "/session/" + session + "/url", Map.of("url", page));
   }
 
+  /** Opens an empty tab, and returns its handle for {@link #switchTo}. */
+  String newTab() throws IOException, InterruptedException {
+    return send("POST", "/session/" + session + "/window/new", Map.of("type", "tab"))
+        .getAsJsonObject()
+        .get("handle")
+        .getAsString();
+  }
+
+  void switchTo(String tab) throws IOException, InterruptedException {
+    send("POST", "/session/" + session + "/window", Map.of("handle", tab));
+  }
+
   /** Logs a user in at Zeppelin, as its login page does. */
   void logIn(String server, String name, String password) throws IOException, InterruptedException {
     open(server + "/api/version");

@@ -15,8 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.Test;
@@ -130,6 +135,98 @@ public class OidcIT extends CompanyLogin {
     expect(200, logIn("eve", url(2), url(2)).get(url(2) + FIRST_PAGE));
   }
 
+  @Test
+  public void aLoginSurvivesRenewalsAndOtherTabs() throws Exception {
+    Chromium browser = started(Chromium.start(program("chromedriver"), cluster));
+    RenewingProvider renewing = started(new RenewingProvider());
+    front = url(1);
+    start(
+        2,
+        Map.of(
+            "https://login.example.com",
+            renewing.issuer(),
+            "https://zeppelin.example.com",
+            front,
+            "cookie.secure = true",
+            ""));
+    awaitReady(2);
+    int discoveries = renewing.discoveries.get();
+    Visitor early = new Visitor();
+    String request = location(302, early.get(front + FIRST_PAGE));
+    assertTrue(request, request.contains("code_challenge_method=S256"));
+    expect(302, early.get(RenewingProvider.callback(request)));
+
+    browser.open(front + FIRST_PAGE);
+    completeLogin(browser);
+    cluster.await(
+        "a renewal", () -> status(browser, "GET", FIRST_PAGE), any -> renewing.renewals.get() > 0);
+    assertEquals("200", status(browser, "GET", FIRST_PAGE));
+
+    // The earlier token has expired too, and server 2 has not yet served a user.
+    int renewals = renewing.renewals.get();
+    assertConcurrentRequestsPass(early, url(2) + "/api/interpreter/setting");
+    assertTrue(renewing.renewals.get() > renewals);
+    assertEquals("initialized by a request", discoveries, renewing.discoveries.get());
+    assertFalse(cluster.log(2), cluster.log(2).contains("OpenID Connect is not prepared"));
+
+    assertTheClusterTabBreaksNoLogin(browser);
+  }
+
+  private static void assertConcurrentRequestsPass(Visitor user, String url) throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      Callable<HttpResponse<String>> request = () -> user.copy().get(url);
+      for (Future<HttpResponse<String>> answer :
+          threads.invokeAll(Collections.nCopies(4, request))) {
+        expect(200, answer.get());
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+    expect(200, user.get(url));
+  }
+
+  private void assertTheClusterTabBreaksNoLogin(Chromium browser) throws Exception {
+    String console = browser.newTab();
+    String login = browser.newTab();
+    browser.switchTo(console);
+    browser.open(front + "/api/cluster/console/");
+    awaitText(browser, "API tokens");
+    status(browser, "POST", "/api/login/logout");
+    awaitText(browser, "You are not logged in.");
+    browser.switchTo(login);
+    browser.open(front + FIRST_PAGE);
+
+    // The tab polls while the user is on the provider's page.
+    browser.switchTo(console);
+    browser.run(
+        "const plain = fetch; return new Promise(polled => window.fetch ="
+            + " (...request) => plain(...request).finally(() => polled(true)))");
+    browser.switchTo(login);
+    completeLogin(browser);
+    browser.switchTo(console);
+    awaitText(browser, "API tokens");
+  }
+
+  private void completeLogin(Chromium browser) throws Exception {
+    browser.run("document.querySelector('a').click(); return true");
+    cluster.await(
+        "the first page", () -> browser.run("return location.href"), (front + FIRST_PAGE)::equals);
+  }
+
+  private void awaitText(Chromium browser, String text) throws Exception {
+    cluster.await(text, browser::text, all -> all.contains(text));
+  }
+
+  private static String status(Chromium browser, String method, String path)
+      throws IOException, InterruptedException {
+    return browser.run(
+        "return fetch(arguments[1], {method: arguments[0], redirect: 'manual'})"
+            + ".then(answer => answer.status)",
+        method,
+        path);
+  }
+
   /** Logs in as Zeppelin's pages do, which ask for the ticket first. */
   private Visitor logIn(String user, String begin, String end) throws Exception {
     Visitor visitor = new Visitor();
@@ -191,11 +288,22 @@ public class OidcIT extends CompanyLogin {
     provider.addUser("ann", "admin", "analysts");
     provider.addUser("bob", "analysts", "not-in-shiro.ini");
     provider.addUser("eve");
-    Map<String, String> addresses =
+    // Covers the setting for providers without PKCE. RenewingProvider covers that of the example.
+    start(
+        servers,
         Map.of(
-            "https://login.example.com", provider.issuer(), "https://zeppelin.example.com", front);
+            "https://login.example.com",
+            provider.issuer(),
+            "https://zeppelin.example.com",
+            front,
+            "useNonce = false",
+            "useNonce = true"),
+        more);
+  }
+
+  private void start(int servers, Map<String, String> changes, String... more) throws Exception {
     List<String> options = new ArrayList<>(List.of(more));
-    options.addAll(List.of("--shiro", shiro("shiro-oidc.ini", addresses)));
+    options.addAll(List.of("--shiro", shiro("shiro-oidc.ini", changes)));
     options.addAll(List.of("--zeppelin", withLibraries().toString()));
     started(cluster.up(servers, options.toArray(new String[0])));
   }

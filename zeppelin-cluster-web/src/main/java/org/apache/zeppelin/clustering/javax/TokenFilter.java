@@ -77,16 +77,18 @@ final class TokenFilter extends AbstractFilter {
     }
     FilterChainManager rules =
         ((PathMatchingFilterChainResolver) shiro.getFilterChainResolver()).getFilterChainManager();
+    OidcClients clients = new OidcClients();
     for (String url : rules.getChainNames()) {
       List<Filter> filters = rules.getChain(url);
-      filters.replaceAll(TokenFilter::adapted);
+      filters.replaceAll(filter -> adapted(filter, clients));
       filters.add(0, this);
     }
   }
 
-  private static Filter adapted(Filter filter) {
+  private static Filter adapted(Filter filter, OidcClients clients) {
     String type = filter.getClass().getName();
     if (PAC4J_LOGINS.contains(type)) {
+      clients.prepare(filter);
       return new ExternalLogin(filter, admitsAllUsers(filter));
     }
     return ZEPPELIN_LOGINS.contains(type) ? new ExternalLogin(filter, true) : filter;

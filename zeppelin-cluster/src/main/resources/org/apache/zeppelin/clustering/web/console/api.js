@@ -15,7 +15,8 @@ export class Refused extends Error {}
 export async function call(method, path, content) {
   const response = await fetch('../' + path, {
     method,
-    headers: content && {'Content-Type': 'application/json'},
+    // A call that begins a login at a provider would break the login of another tab.
+    headers: {'X-Zeppelin-No-Login': 'true', ...content && {'Content-Type': 'application/json'}},
     body: content && JSON.stringify(content),
     cache: 'no-store',
     signal: AbortSignal.timeout(method === 'GET' ? ANSWER_MILLIS : ACTION_MILLIS)
