@@ -7,10 +7,21 @@ ARG ZEPPELIN=apache/zeppelin:0.12.1
 FROM $ZEPPELIN
 
 USER root
+# The Git mirror runs ssh. With an empty value, the build installs no packages.
+ARG PACKAGES=openssh-client
+RUN [ -z "$PACKAGES" ] || { apt-get update \
+  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $PACKAGES \
+  && rm -rf /var/lib/apt/lists/*; }
+# ssh fails for a user without a name.
+RUN getent passwd 1000 || echo 'zeppelin:x:1000:0::/opt/zeppelin:/bin/sh' >>/etc/passwd
 COPY bin /opt/zeppelin-cluster/bin
 COPY lib /opt/zeppelin-cluster/lib
+# Not all of conf, which can contain the secret of compose.yaml.
+COPY conf/log4j-audit.properties /opt/zeppelin-cluster/conf/
+COPY conf/docker/adapt.sh /opt/zeppelin-cluster/conf/docker/
 # The volume of the cluster gets the owner of this directory.
 RUN /opt/zeppelin-cluster/bin/install.sh /opt/zeppelin \
+  && bash /opt/zeppelin-cluster/conf/docker/adapt.sh /opt/zeppelin \
   && install -d -o 1000 -g 0 -m 770 /opt/zeppelin/cluster
 USER 1000
 

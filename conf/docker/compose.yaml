@@ -15,6 +15,8 @@ x-server: &server
   environment:
     ZEPPELIN_CLUSTER_ADDR: zeppelin1:6000,zeppelin2:6000,zeppelin3:6000
     ZEPPELIN_CLUSTER_SECRET_FILE: /run/secrets/zeppelin-cluster
+    # For the audit log:
+    # JAVA_OPTS: -Dzeppelin.audit.logger=DEBUG,audit
   secrets: [zeppelin-cluster]
   stop_grace_period: 1m
 
@@ -23,22 +25,25 @@ services:
     <<: *server
     hostname: zeppelin1
     ports: ["127.0.0.1:8081:8080"]
-    volumes: ["cluster1:/opt/zeppelin/cluster"]
+    volumes: ["cluster1:/opt/zeppelin/cluster", "logs1:/opt/zeppelin/logs"]
   zeppelin2:
     <<: *server
     hostname: zeppelin2
     ports: ["127.0.0.1:8082:8080"]
-    volumes: ["cluster2:/opt/zeppelin/cluster"]
+    volumes: ["cluster2:/opt/zeppelin/cluster", "logs2:/opt/zeppelin/logs"]
   zeppelin3:
     <<: *server
     hostname: zeppelin3
     ports: ["127.0.0.1:8083:8080"]
-    volumes: ["cluster3:/opt/zeppelin/cluster"]
+    volumes: ["cluster3:/opt/zeppelin/cluster", "logs3:/opt/zeppelin/logs"]
 
 volumes:
   cluster1:
   cluster2:
   cluster3:
+  logs1:
+  logs2:
+  logs3:
 
 secrets:
   zeppelin-cluster:

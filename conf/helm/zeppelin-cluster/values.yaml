@@ -19,6 +19,7 @@ settings: {}
 httpsHost: ""
 
 # Further environment variables, as in a container's definition, such as ZEPPELIN_MEM.
+# JAVA_OPTS is appended to the chart's own options.
 env: []
 
 # Name of your own Secret with the key "secret": at least 20 random characters, with which the
@@ -52,6 +53,10 @@ backup:
   className: ""
   # Name of a claim with ReadWriteMany that all servers use instead.
   existingClaim: ""
+
+# Each server writes the audit log to /data/audit.log on its volume. Old files are never deleted.
+audit:
+  enabled: false
 
 # How long a pod that is to stop waits for running paragraphs.
 drainSeconds: 600

@@ -68,11 +68,21 @@ spec:
             - name: ZEPPELIN_LOCAL_IP
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
-            - name: JAVA_OPTS
-              value: -Djava.security.properties=/etc/zeppelin-cluster/java.security
-            {{- with .Values.env }}
-            {{- toYaml . | nindent 12 }}
+            {{- $options := "-Djava.security.properties=/etc/zeppelin-cluster/java.security" }}
+            {{- if (.Values.audit).enabled }}
+            {{- $options = cat $options "-Dzeppelin.audit.logger=DEBUG,audit -Dzeppelin.audit.file=/data/audit.log" }}
             {{- end }}
+            {{- range .Values.env }}
+            {{- if eq .name "JAVA_OPTS" }}
+            {{- /* Kubernetes joins both values, so that valueFrom works too. */}}
+            {{- $options = cat $options "$(EXTRA_JAVA_OPTS)" }}
+            - {{ set (deepCopy .) "name" "EXTRA_JAVA_OPTS" | toJson | replace "$(JAVA_OPTS)" "" }}
+            {{- else }}
+            - {{ toJson . }}
+            {{- end }}
+            {{- end }}
+            - name: JAVA_OPTS
+              value: {{ $options }}
           ports:
             - {name: web, containerPort: 8080}
             - {name: raft, containerPort: 6000}

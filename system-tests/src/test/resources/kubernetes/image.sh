@@ -14,12 +14,13 @@ cd "$image"
 mkdir -p logs run webapps
 cp -r -- "$assembled/interpreter/sample" interpreter/
 cp -r -- "$assembled/war" .
-# Zeppelin's image also logs to standard output.
+# Zeppelin's image logs only to standard output.
 sed '/file.File=/d; s/FileAppender/ConsoleAppender/' "$assembled/conf/log4j.properties" \
   >conf/log4j.properties
 
 # The Zeppelin from the Maven repository has no scripts.
 [[ -f bin/zeppelin.sh ]] || cp -- "$repository"/dev/machine/bin/* bin/
 "$repository/dev/install.sh" --no-verify --jar "$module" "$image"
+bash "$repository/conf/docker/adapt.sh" "$image"
 chmod -R a+rX .
 chmod -R 775 bin logs run conf

@@ -66,6 +66,7 @@ public class KubernetesIT {
             "replicas=many", "/replicas",
             "replica=5", "'replica' not allowed",
             "storage.size=1Gi", "/storage/size",
+            "audit.enabled=maybe", "/audit/enabled",
             "backup.kept=1", "/backup/kept",
             "existingSecret=My Secret", "/existingSecret",
             "settings.zeppelin\\.cluster\\.addr=a:1", "The chart sets zeppelin.cluster.addr")
@@ -85,6 +86,50 @@ public class KubernetesIT {
     assertTrue(objects, objects.contains("path: \"/z/health/readiness\""));
     assertFalse(objects, objects.contains("scheme: HTTP\n"));
     assertTrue(objects, objects.contains("<value>&lt;a&gt;&amp;</value>"));
+  }
+
+  @Test
+  public void javaOptionsAreAppendedToThoseOfTheChart() throws Exception {
+    for (String source : List.of("value=$(JAVA_OPTS) -Dmine", "valueFrom.secretKeyRef.key=mine")) {
+      String objects = render("env[0].name=JAVA_OPTS,env[0]." + source);
+      assertTrue(
+          objects,
+          objects.matches(
+              "(?s).*\"EXTRA_JAVA_OPTS\"[^\n]*mine.*java.security \\$\\(EXTRA_JAVA_OPTS\\)\n.*"));
+      assertEquals(objects, 2, objects.split("\\bJAVA_OPTS", -1).length);
+    }
+  }
+
+  @Test
+  public void theAuditLogIsOffByDefaultAndWithReusedValuesThatLackIt() throws Exception {
+    assertTrue(render("audit.enabled=true").contains("-Dzeppelin.audit"));
+    assertFalse(render("replicas=3").contains("-Dzeppelin.audit"));
+    assertFalse(render("audit=null").contains("-Dzeppelin.audit"));
+  }
+
+  @Test
+  public void theLauncherGetsSparkForJava11UnlessAnotherIsSet() throws Exception {
+    assertTrue(render("launcher.enabled=true").contains("<value>spark:3.5.3</value>"));
+    assertTrue(
+        render("launcher.enabled=true,settings.zeppelin\\.k8s\\.spark\\.container\\.image=mine")
+            .contains("<value>mine</value>"));
+  }
+
+  /** Root can read lost+found, so a loop of links makes the search fail. */
+  @Test
+  public void theImageFindsItsWebApplicationDespiteAnUnsearchableDirectory() throws Exception {
+    Path home = folder.getRoot().toPath();
+    Files.createFile(folder.newFolder("conf").toPath().resolve("log4j.properties"));
+    Files.createSymbolicLink(home.resolve("lost+found"), home);
+    Path war = folder.newFile("web.war").toPath();
+    Path common =
+        Files.writeString(
+            folder.newFolder("bin").toPath().resolve("common.sh"),
+            "ZEPPELIN_WAR=$(find -L \"$1\" -name \"*.war\")\necho \"$ZEPPELIN_WAR\"\n");
+    String[] start = {"bash", "-e", common.toString(), home.toString()};
+    assertThrows(IOException.class, () -> Shell.run(start));
+    Shell.run("bash", REPOSITORY.resolve("conf/docker/adapt.sh").toString(), home.toString());
+    assertEquals(war.toString(), Shell.run(start).trim());
   }
 
   /** The scenario has a JVM of its own, whose namespaces end all programs and networks with it. */

@@ -96,6 +96,7 @@ final class KubernetesScenario {
     launcherHasItsRightsAndReachesItsServer();
     monitorFindsTheMetrics();
     inTurn(this::rollingUpdate);
+    logIsReadableAndAuditLogOutlivesItsPod();
     inTurn(this::deletedPod);
     inTurn(this::lostVolume);
     inTurn(this::threeToFive);
@@ -264,6 +265,14 @@ final class KubernetesScenario {
             .getAsJsonObject()
             .get("zeppelin.interpreter.output.limit")
             .getAsString());
+  }
+
+  private void logIsReadableAndAuditLogOutlivesItsPod() throws IOException, InterruptedException {
+    String log = text(user.get(1, "/cluster/servers/" + id(2) + "/log").getAsJsonObject(), "text");
+    assertTrue(log, log.contains("INFO ["));
+    // The only login was before the rolling update.
+    String audit = Shell.run("sh", "-c", "cat \"$0\"/audit.log*", data(1).toString());
+    assertTrue(audit, audit.contains("\"action\":\"login\""));
   }
 
   private void deletedPod() throws IOException, InterruptedException {
@@ -494,12 +503,13 @@ final class KubernetesScenario {
     values.put("shiroSecret", "logins");
     values.put("settings", settings);
     values.put("backup", Map.of("intervalSeconds", 30));
+    values.put("audit", Map.of("enabled", true));
     values.put("serviceMonitor", Map.of("enabled", true));
     values.put(
         "env",
         List.of(
             Map.of("name", "ZEPPELIN_MEM", "value", "-Xmx512m"),
-            Map.of("name", "ZEPPELIN_JAVA_OPTS", "value", RealCluster.FAST_START),
+            Map.of("name", "JAVA_OPTS", "value", RealCluster.FAST_START),
             Map.of("name", "ZEPPELIN_INTP_JAVA_OPTS", "value", RealCluster.FAST_START)));
     Path file = Files.writeString(dir.resolve("values.json"), new Gson().toJson(values));
     List<String> command = new ArrayList<>(List.of("upgrade", "--install", "zeppelin"));
