@@ -178,12 +178,17 @@ public final class SharedSettings implements AutoCloseable {
     }
   }
 
+  /** Runs at each start, so it replaces only the first value of an entry. */
   private void commitRestored(String key, Optional<String> json) {
     metadata.update(
         Blocking.await(metadata.get(key)),
         entry ->
             entry.isEmpty()
-                    || entry.flatMap(SettingCommands::json).filter(local::isUntouched).isPresent()
+                    || entry
+                        .filter(it -> it.getVersion() == it.getEpoch())
+                        .flatMap(SettingCommands::json)
+                        .filter(local::isUntouched)
+                        .isPresent()
                 ? write(key, entry, json)
                 : List.of());
   }

@@ -142,6 +142,14 @@ public class SharedSettingsTest {
       each.version(A, 0);
     }
     awaitEverywhere(Map.of(B, "created again", REPOSITORY, "saved"));
+
+    // The file of the restore is still there at the next start.
+    shared.get(1).change(SettingChange.CREATE, A, "default");
+    shared.set(1, part(nodes.get(1), servers.get(1))).close();
+    shared.get(1).restore(Map.of(A, Optional.empty()));
+    shared.get(1).start();
+    shared.get(1).version(A, 0);
+    assertEquals("default", servers.get(1).present.get(A));
   }
 
   /** Each server is the one with the tuned setting for one key: first, second and last. */
