@@ -12,6 +12,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Random;
 import org.junit.Test;
 
+/** Tests the escapes in the plain files of notes. */
 public class AsciiNotesTest {
   @Test
   public void escapesKeepTheText() {
