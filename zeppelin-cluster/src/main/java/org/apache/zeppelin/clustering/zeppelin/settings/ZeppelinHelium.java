@@ -77,6 +77,7 @@ public final class ZeppelinHelium implements LocalSettings {
         // Fails if the file has another structure.
         Packages.parse(json);
         mine = json;
+        initial = json;
       }
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Helium packages of this server not read file={}", file, e);
@@ -106,8 +107,9 @@ public final class ZeppelinHelium implements LocalSettings {
   @Override
   public Map<String, String> all() {
     // An empty configuration would replace that of a server that starts later.
-    boolean empty = Packages.parse(mine).sameAs(Packages.parse("{}"));
-    return empty ? Map.of() : Map.of(Keys.HELIUM_PACKAGES, mine);
+    // A user commits a later change, which would conflict with itself if it came from here first.
+    boolean empty = Packages.parse(initial).sameAs(Packages.parse("{}"));
+    return empty ? Map.of() : Map.of(Keys.HELIUM_PACKAGES, initial);
   }
 
   @Override
