@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -22,9 +21,9 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
-import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
@@ -231,12 +230,7 @@ public final class Recovery {
       String group = paragraph.getBindedInterpreter().getInterpreterGroup().getId();
       if (cluster.findExisting(group).isPresent()) {
         LOGGER.info("Continue run paragraph={} note={} group={}", paragraph.getId(), noteId, group);
-        List<RemoteInterpreter> unopened =
-            unopened(paragraph.getBindedInterpreter().getInterpreterGroup(), paragraph);
-        paragraph.recover();
-        // recover() marks all interpreters of the group as open. Other notes could then not use
-        // interpreters that are not open yet.
-        unopened.forEach(interpreter -> interpreter.setOpened(false));
+        queue(paragraph);
       } else {
         lost(
             noteId,
@@ -251,17 +245,23 @@ public final class Recovery {
     }
   }
 
-  /** The interpreters in other sessions of the group that are not open in their process yet. */
-  private static List<RemoteInterpreter> unopened(InterpreterGroup group, Paragraph paragraph)
-      throws InterpreterNotFoundException {
+  /**
+   * Not by Zeppelin's {@code recover}, which marks all sessions of the group as open. Other notes
+   * would then use interpreters that the process does not have.
+   */
+  static void queue(Paragraph paragraph) throws InterpreterNotFoundException {
     Interpreter own = paragraph.getBindedInterpreter();
-    return group.values().stream()
-        .filter(session -> !session.contains(own))
+    ManagedInterpreterGroup group = (ManagedInterpreterGroup) own.getInterpreterGroup();
+    group.values().stream()
+        .filter(session -> session.contains(own))
         .flatMap(List::stream)
         .filter(RemoteInterpreter.class::isInstance)
-        .map(RemoteInterpreter.class::cast)
-        .filter(interpreter -> !interpreter.isOpened())
-        .collect(Collectors.toList());
+        .forEach(interpreter -> ((RemoteInterpreter) interpreter).setOpened(true));
+    paragraph.setInterpreter(own);
+    paragraph.mergeConfig(group.getInterpreterSetting().getConfig(own.getClassName()));
+    paragraph.setStatus(Job.Status.READY);
+    paragraph.getLocalProperties().put(CurrentParagraph.RECOVER, "true");
+    own.getScheduler().submit(paragraph);
   }
 
   private void lost(String noteId, Paragraph paragraph, String reason) {
