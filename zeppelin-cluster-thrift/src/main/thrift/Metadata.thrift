@@ -259,7 +259,9 @@ struct SegmentPointer {
 struct ContentEntry {
   1: required SegmentPointer note,
   /** The list of revisions; absent while there are none. */
-  2: optional SegmentPointer revisions
+  2: optional SegmentPointer revisions,
+  /** Turns the text of `note` into the present one, see Patch.java. Needs format 7. */
+  3: optional binary patch
 }
 
 /**

@@ -74,9 +74,9 @@ public final class NoteSave {
   }
 
   /**
-   * Returns a save of the content that the note already has. It needs no replicas, but a commit: an
-   * earlier save of this owner could still be committed otherwise, after the user has been
-   * answered.
+   * Returns a save with the segments that the note already has, and any patch. It needs no
+   * replicas, but a commit, even for the same text: an earlier save of this owner could still be
+   * committed otherwise, after the user has been answered.
    *
    * @param base version of the pointer
    * @param content the pointer

@@ -31,6 +31,9 @@ public final class NoteSegments {
   /** Log index of the present owner's claim; 0 if nobody owns the note. */
   private final long claim;
 
+  /** Version of the pointer if it has a patch, otherwise -1. */
+  private final long patched;
+
   /** The last segment of the present owner that was committed; 0 if there is none. */
   private long committed;
 
@@ -50,6 +53,10 @@ public final class NoteSegments {
     claim = EntryCommands.version(view.get(Keys.note(noteId)));
     Optional<ContentEntry> content =
         view.get(Keys.content(noteId)).map(entry -> entry.getValue().getContent());
+    patched =
+        content.filter(ContentEntry::isSetPatch).isPresent()
+            ? view.version(Keys.content(noteId))
+            : -1;
     if (content.isPresent()) {
       add(Pointers.target(content.get().getNote()), older);
       if (content.get().isSetRevisions()) {
@@ -100,6 +107,10 @@ public final class NoteSegments {
    */
   public boolean isGarbage(SegmentId segment) {
     if (!known || needed.containsKey(segment) || segment.claim() > index) {
+      return false;
+    }
+    if (segment.claim() == patched) {
+      // A leader may still commit this in place of the patch.
       return false;
     }
     // The owner may still commit its last segments.

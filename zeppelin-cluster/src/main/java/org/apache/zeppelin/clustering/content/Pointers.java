@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.content;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
@@ -33,6 +35,21 @@ public final class Pointers {
         new SegmentId(pointer.getClaim(), pointer.getNumber()),
         pointer.getLength(),
         Sha256.of(pointer.getDigest()));
+  }
+
+  /**
+   * Returns the present text of a note.
+   *
+   * @param base the text in the segments that the pointer names
+   */
+  public static byte[] text(ContentEntry pointer, byte[] base) throws IOException {
+    return pointer.isSetPatch() ? Patch.apply(base, pointer.deepCopy().getPatch()) : base;
+  }
+
+  /** Returns a pointer to the same segments, without the patch. */
+  public static ContentEntry segments(ContentEntry pointer) {
+    return new ContentEntry(pointer.getNote().deepCopy())
+        .setRevisions(pointer.isSetRevisions() ? pointer.getRevisions().deepCopy() : null);
   }
 
   /** Decodes the list of a note's revisions, each of which is a former pointer to the note. */

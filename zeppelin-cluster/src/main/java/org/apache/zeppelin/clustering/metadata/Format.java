@@ -18,7 +18,7 @@ package org.apache.zeppelin.clustering.metadata;
  *   <tr><td>5</td><td>3 and 4 together</td></tr>
  *   <tr><td>6</td><td>4 with types and keys for the records of warm, idle and ended
  *       processes; the fields for a silent process and its machine; API tokens</td></tr>
- *   <tr><td>7</td><td>5 and 6 together</td></tr>
+ *   <tr><td>7</td><td>5 and 6 together, with the patches of notes</td></tr>
  * </table>
  */
 public final class Format {
@@ -34,6 +34,9 @@ public final class Format {
 
   /** The first format with typed records of processes, and the last for a shared storage. */
   public static final int RECORDS = 6;
+
+  /** The first format in which the pointer to a note can have a patch. */
+  public static final int PATCHES = 7;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");

@@ -18,7 +18,8 @@ public final class SegmentId {
   private final long number;
 
   /**
-   * @param claim log index at which the owner claimed the note
+   * @param claim log index at which the owner claimed the note; without an owner, that of the patch
+   *     which the segment replaces
    */
   public SegmentId(long claim, long number) {
     if (claim < 0 || number < 0) {

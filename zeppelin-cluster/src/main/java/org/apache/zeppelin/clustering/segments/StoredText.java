@@ -82,6 +82,11 @@ public final class StoredText {
     return text.bytes();
   }
 
+  /** Returns whether the files of all segments exist. Reads none. False for {@link #NONE}. */
+  public boolean isIn(SegmentStore store, String noteId) {
+    return !segments.isEmpty() && segments.stream().allMatch(each -> store.has(noteId, each.ref()));
+  }
+
   ChunkedText text() {
     return text;
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import java.io.IOException;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.StoredText;
 
@@ -32,6 +34,16 @@ final class CommittedNote {
     return pointer;
   }
 
+  /** The present text. The caller must not change the bytes. */
+  byte[] bytes() throws IOException {
+    return Pointers.text(pointer, text.bytes());
+  }
+
+  boolean hasPatch() {
+    return pointer != null && pointer.isSetPatch();
+  }
+
+  /** The text in the segments, without the patch. */
   StoredText text() {
     return text;
   }

@@ -146,8 +146,13 @@ final class NoteCommitter {
     if (with.isEmpty() && !doubtful.contains(noteId) && isPresent(noteId, claim, last)) {
       return NoteSave.Step.SAVED;
     }
-    NoteSave save = NoteSave.unchanged(noteId, claim, last.version(), last.pointer());
-    commit(save, noteId, with, last);
+    return patch(noteId, claim, last, with);
+  }
+
+  /** As {@link #save}, for a pointer to the same segments. Writes nothing but the log entry. */
+  NoteSave.Step patch(String noteId, long claim, CommittedNote next, List<Command> with) {
+    NoteSave save = NoteSave.unchanged(noteId, claim, next.version(), next.pointer());
+    commit(save, noteId, with, next);
     return save.step();
   }
 

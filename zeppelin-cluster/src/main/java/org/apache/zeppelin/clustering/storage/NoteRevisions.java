@@ -131,6 +131,13 @@ final class NoteRevisions {
         if (!revisions.isEmpty() && isLatest(noteId, revisions.get(revisions.size() - 1), last)) {
           return Optional.empty();
         }
+        if (last.hasPatch()) {
+          // A revision names only segments.
+          if (!NoteCommitter.isSaved(texts.fold(noteId, claim, last))) {
+            texts.forget(noteId);
+          }
+          continue;
+        }
         StoredRevision revision = revision(noteId, last, name);
         revisions.add(revision);
         if (NoteCommitter.isSaved(save(noteId, claim, last, list, revisions, with))) {
@@ -148,9 +155,9 @@ final class NoteRevisions {
   private boolean isLatest(String noteId, StoredRevision revision, CommittedNote last)
       throws IOException {
     try {
-      return revision.getNote().equals(last.pointer().getNote())
+      return (!last.hasPatch() && revision.getNote().equals(last.pointer().getNote()))
           || Arrays.equals(
-              texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.text().bytes());
+              texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.bytes());
     } catch (NoCopyException e) {
       // A lost revision must not prevent the next one.
       return false;

@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.NoteSave;
+import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -15,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentMissingException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.StoredText;
@@ -22,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the JSON of a note into a segment at a save, and assembles it again at a read. Any thread
- * may call; a note has one save at a time.
+ * Turns the JSON of a note into a patch or a segment at a save, and assembles it again at a read.
+ * Any thread may call; a note has one save at a time.
  */
 final class NoteTexts {
 
@@ -40,6 +44,9 @@ final class NoteTexts {
   private final SegmentTransfer transfer;
   private final NoteCommitter committer;
   private final NoteTextCache recent;
+
+  /** Distinguishes the segments of two leaders that fold the same patch. */
+  private final long foldNumber = new SecureRandom().nextLong() >>> Byte.SIZE;
 
   NoteTexts(
       Metadata metadata,
@@ -59,9 +66,11 @@ final class NoteTexts {
    *
    * @param claim log index of this server's claim on the note
    * @param with commands for the same request, which cannot conflict
+   * @param mayPatch false if a small change needs a segment too
    * @throws IOException if it is not certain that the text was saved; the message is a clause
    */
-  void save(String noteId, long claim, List<Command> with, byte[] text) throws IOException {
+  void save(String noteId, long claim, List<Command> with, byte[] text, boolean mayPatch)
+      throws IOException {
     boolean listed = metadata.local().read(Keys.path(noteId), Entry::getVersion).isPresent();
     if (!listed && recent.get(noteId).filter(former -> former.version() < claim).isPresent()) {
       // A removed note is added again. The segments of its former text may have been deleted.
@@ -71,7 +80,11 @@ final class NoteTexts {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
         CommittedNote last = replaced(noteId, latest);
-        if (NoteCommitter.isSaved(save(noteId, claim, with, text, last))) {
+        Optional<ContentEntry> small = mayPatch ? patched(noteId, last, text) : Optional.empty();
+        if (NoteCommitter.isSaved(
+            small.isPresent()
+                ? savePointer(noteId, claim, with, small.get(), last)
+                : saveSegment(noteId, claim, committer.next(claim), with, text, last))) {
           return;
         }
         recent.remove(noteId);
@@ -121,12 +134,53 @@ final class NoteTexts {
     return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
   }
 
-  private NoteSave.Step save(
-      String noteId, long claim, List<Command> with, byte[] text, CommittedNote last)
+  /** Returns a pointer to the text that needs no new segment, if there is one. */
+  private Optional<ContentEntry> patched(String noteId, CommittedNote last, byte[] text)
       throws IOException {
-    Optional<NewSegment> segment = NewSegment.of(noteId, committer.next(claim), last.text(), text);
+    // If all disks have lost the base, only the save of a segment notices that.
+    if (!last.text().isIn(disk.store(), noteId)) {
+      return Optional.empty();
+    }
+    ContentEntry pointer = Pointers.segments(last.pointer());
+    byte[] base = last.text().bytes();
+    return Arrays.equals(base, text)
+        ? Optional.of(pointer)
+        : Patch.between(base, text).map(pointer::setPatch);
+  }
+
+  private NoteSave.Step savePointer(
+      String noteId, long claim, List<Command> with, ContentEntry pointer, CommittedNote last) {
+    return pointer.equals(last.pointer())
+        ? committer.confirm(noteId, claim, last, with)
+        : committer.patch(
+            noteId, claim, new CommittedNote(last.version(), pointer, last.text()), with);
+  }
+
+  /**
+   * Replaces the patch of a note by a segment. The text stays the same.
+   *
+   * @param claim log index of this server's claim on the note; 0 if nobody may own the note
+   * @throws MetadataException if the outcome is unknown
+   */
+  NoteSave.Step fold(String noteId, long claim, CommittedNote last) throws IOException {
+    SegmentId id = claim == 0 ? new SegmentId(last.version(), foldNumber) : committer.next(claim);
+    boolean onDisk = last.text().isIn(disk.store(), noteId);
+    if (!onDisk && claim == 0) {
+      // An id must always name the same content. The next attempt fetches the base.
+      recent.remove(noteId);
+      return NoteSave.Step.REBASE;
+    }
+    CommittedNote base =
+        onDisk ? last : new CommittedNote(last.version(), last.pointer(), StoredText.NONE);
+    return saveSegment(noteId, claim, id, List.of(), last.bytes(), base);
+  }
+
+  private NoteSave.Step saveSegment(
+      String noteId, long claim, SegmentId id, List<Command> with, byte[] text, CommittedNote last)
+      throws IOException {
+    Optional<NewSegment> segment = NewSegment.of(noteId, id, last.text(), text);
     if (segment.isEmpty()) {
-      return committer.confirm(noteId, claim, last, with);
+      return savePointer(noteId, claim, with, Pointers.segments(last.pointer()), last);
     }
     ContentEntry pointer = new ContentEntry(Pointers.to(segment.get().ref()));
     if (last.pointer() != null && last.pointer().isSetRevisions()) {
@@ -154,7 +208,7 @@ final class NoteTexts {
     while (true) {
       try {
         if (entry.isPresent()) {
-          return read(noteId, entry.get()).text().bytes();
+          return read(noteId, entry.get()).bytes();
         }
         throw new IOException("the storage has no note " + noteId);
       } catch (IOException e) {

@@ -78,6 +78,7 @@ public final class OwnStorage implements AutoCloseable {
   private final SegmentRepair repair;
   private final StorageDuties duties;
   private final SegmentScrub scrub;
+  private final PatchFolding folding;
   private final ExtraCommands extra;
   private final Optional<NoteExport> copies;
   private final NoteSource source;
@@ -126,10 +127,10 @@ public final class OwnStorage implements AutoCloseable {
     this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);
     this.revisions =
         new NoteRevisions(metadata, disk, transfer, texts, committer, System::currentTimeMillis);
+    this.folding = new PatchFolding(metadata, texts, writes);
     this.paths = new NotePaths(metadata);
     this.duties = new StorageDuties(metadata, disk, peers, transfer, repair, settings.callMillis());
-    NoteExport.Texts read =
-        (noteId, pointer) -> texts.read(noteId, Pointers.target(pointer.getNote())).bytes();
+    this.source = new Source(disk);
     this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
     this.copies =
         settings
@@ -143,10 +144,9 @@ public final class OwnStorage implements AutoCloseable {
                             settings.freeMinBytes(),
                             settings.names(),
                             new DurableFiles()),
-                        read,
+                        source::text,
                         System::nanoTime,
                         System::currentTimeMillis));
-    this.source = new Source(disk);
     this.backup =
         new NoteBackup(
             source, settings.names(), settings.freeMinBytes(), System::currentTimeMillis);
@@ -167,7 +167,15 @@ public final class OwnStorage implements AutoCloseable {
       throw new IllegalStateException(sharing);
     }
     DaemonThreads.repeat(timer, duties, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-    DaemonThreads.repeat(scrubTimer, scrub, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    DaemonThreads.repeat(
+        scrubTimer,
+        () -> {
+          folding.run();
+          scrub.run();
+        },
+        PERIOD_MILLIS,
+        PERIOD_MILLIS,
+        TimeUnit.MILLISECONDS);
     copies.ifPresent(NoteExport::start);
   }
 
@@ -189,7 +197,16 @@ public final class OwnStorage implements AutoCloseable {
     writes.write(
         noteId,
         source,
-        () -> unsaved.record(noteId, () -> texts.save(noteId, claim, ofDraft(noteId), text.get())));
+        () ->
+            unsaved.record(
+                noteId,
+                () ->
+                    texts.save(
+                        noteId,
+                        claim,
+                        ofDraft(noteId),
+                        text.get(),
+                        folding.admits(noteId, claim))));
   }
 
   private List<Command> ofDraft(String noteId) {
@@ -206,7 +223,7 @@ public final class OwnStorage implements AutoCloseable {
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
   public void importNote(String noteId, long claim, String path, byte[] text) throws IOException {
-    texts.save(noteId, claim, ofImported(noteId, path), text);
+    texts.save(noteId, claim, ofImported(noteId, path), text, false);
     texts.forget(noteId);
   }
 
@@ -342,7 +359,7 @@ public final class OwnStorage implements AutoCloseable {
         noteId,
         name,
         () -> {
-          texts.save(noteId, claim, List.of(), text);
+          texts.save(noteId, claim, List.of(), text, false);
           revisions.add(noteId, claim, name, List.of());
         });
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,8 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.storage.NoteRepair.Outcome;
@@ -113,7 +116,9 @@ final class SegmentRepair {
     if (seen == null) {
       findUnchecked(store, view);
     } else {
-      due.addAll(view.changedSince(seen, Keys.CONTENT_PREFIX));
+      view.changedSince(seen, Keys.CONTENT_PREFIX).stream()
+          .filter(noteId -> !segments(view, noteId).equals(segments(seen, noteId)))
+          .forEach(due::add);
     }
     seen = view;
     List<String> notes = List.copyOf(due);
@@ -133,7 +138,7 @@ final class SegmentRepair {
               lost.put(noteId, version);
             }
           } catch (IOException | RuntimeException e) {
-            failed(noteId, version);
+            failed(view, noteId, version);
             problem.set(String.valueOf(e.getMessage()));
           }
         });
@@ -145,6 +150,12 @@ final class SegmentRepair {
     lostNotes.found(lost);
     checksSinceMark += notes.size();
     updateMark(store, lost.isEmpty() ? complete : 0);
+  }
+
+  /** A patch changes nothing on the disk. */
+  private static Optional<ContentEntry> segments(MetadataView view, String noteId) {
+    return view.read(
+        Keys.content(noteId), entry -> Pointers.segments(entry.getValue().getContent()));
   }
 
   /**
@@ -228,10 +239,14 @@ final class SegmentRepair {
     return outcome;
   }
 
-  private void failed(String noteId, long version) {
+  private void failed(MetadataView view, String noteId, long version) {
     recheck(noteId);
     incomplete.add(noteId);
-    if (version > 0 && version <= complete) {
+    // The segments below a patch are older than its version.
+    boolean patched =
+        view.read(Keys.content(noteId), entry -> entry.getValue().getContent().isSetPatch())
+            .orElse(false);
+    if (patched || (version > 0 && version <= complete)) {
       // A segment that was there is damaged.
       complete = 0;
     }

@@ -79,6 +79,20 @@ public class NoteSegmentsTest {
   }
 
   @Test
+  public void aSegmentThatCanReplaceThePatchIsKeptWhoeverOwnsTheNote() {
+    commit(Commands.put("note/n", "owner"));
+    save(new ContentEntry(pointer(1, 1)).setPatch(new byte[1]));
+    disk.put(segment(1, 1), List.of());
+    SegmentId folded = new SegmentId(state.index(), 77);
+    commit(Commands.delete("note/n"));
+    assertFalse(segments().isGarbage(folded));
+    commit(Commands.put("note/n", "next"));
+    assertFalse(segments().isGarbage(folded));
+    save(new ContentEntry(pointer(1, 1)).setPatch(new byte[2]));
+    assertTrue(segments().isGarbage(folded));
+  }
+
+  @Test
   public void aSegmentOfAFormerOwnerIsGarbage() {
     commit(Commands.put("note/n", "owner"));
     save(new ContentEntry(pointer(1, 1)));

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
 
 import com.google.common.collect.Maps;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -30,13 +32,18 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
+import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.eclipse.jgit.util.FileUtils;
 import org.junit.After;
@@ -45,6 +52,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
+import org.mockito.AdditionalAnswers;
 
 /** Three servers with real Raft, real calls and a directory for each. */
 public class OwnStorageTest {
@@ -317,6 +325,92 @@ public class OwnStorageTest {
     TestNodes.await("server 2 reads", () -> read(2).equals(text(1) + "edit"));
   }
 
+  private ContentEntry pointer() {
+    return nodes
+        .get(0)
+        .metadata
+        .latest()
+        .get(Keys.content(NOTE))
+        .orElseThrow()
+        .getValue()
+        .getContent();
+  }
+
+  @Test
+  public void aSmallChangeIsOnlyInTheLogUntilItGrowsOrTheNoteIsReleased() throws Exception {
+    long claim = claim(0);
+    save(0, claim, text(1));
+    SegmentPointer base = pointer().getNote();
+    for (int edit = 0; edit < 50; edit++) {
+      save(0, claim, edit + text(1) + edit);
+    }
+    assertEquals(base, pointer().getNote());
+    assertEquals(1, segments(0).size());
+    save(0, claim, text(1));
+    assertEquals(new ContentEntry(base), pointer());
+
+    String grown = text(1) + text(2).substring(0, 5_000);
+    save(0, claim, grown);
+    TestNodes.await("the owner folds the patch", () -> !pointer().isSetPatch());
+    assertEquals(grown, read(0));
+
+    save(0, claim, grown + "edit");
+    assertTrue(pointer().isSetPatch());
+    Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
+    TestNodes.await("the leader folds the patch", () -> !pointer().isSetPatch());
+    assertThrows(IOException.class, () -> save(0, claim, grown + "late"));
+    for (int server = 0; server < 3; server++) {
+      nodes.get(server).metadata.latest();
+      assertEquals(grown + "edit", read(server));
+    }
+    save(1, claim(1), grown + "next");
+    assertEquals(grown + "next", read(1));
+  }
+
+  @Test
+  public void backupsAndTheExportOfOneDiskHaveThePatch() throws Exception {
+    long claim = claim(0);
+    save(0, claim, text(1));
+    save(0, claim, text(1) + "edit");
+    assertTrue(pointer().isSetPatch());
+    Path backup = folder.newFolder().toPath();
+    Path export = folder.newFolder().toPath();
+    CredentialsFile credentials = mock(CredentialsFile.class, AdditionalAnswers.returnsFirstArg());
+    Entry store = nodes.get(0).metadata.latest().get(Keys.NOTE_STORE).orElseThrow();
+    Blocking.await(nodes.get(0).metadata.commit(new ImportOrder(store).retain(Set.of())));
+
+    storages.get(1).backUp(backup, credentials);
+    new DiskExport(
+            nodes.get(1).metadata.latest(), directory(1), Optional.empty(), FileNames.PORTABLE)
+        .write(export, credentials, List.of());
+
+    for (Path each : List.of(backup, export)) {
+      assertEquals(
+          text(1) + "edit", Files.readString(each.resolve("notebook/team/plan_" + NOTE + ".zpln")));
+    }
+  }
+
+  /** Releases let the leader fold while the next owner saves. */
+  @Category(Slow.class)
+  @Test
+  public void eachOwnerReadsTheLastSaveWhilePatchesAreFolded() throws Exception {
+    Random random = new Random(1);
+    String words = text(1);
+    StringBuilder text = new StringBuilder("first");
+    save(0, claim(0), text.toString());
+    for (int round = 0; round < 150; round++) {
+      int server = random.nextInt(3);
+      long claim = claim(server);
+      assertEquals(text.toString(), read(server));
+      for (int edit = random.nextInt(4); edit > 0; edit--) {
+        int from = random.nextInt(words.length() / 2);
+        text.insert(random.nextInt(text.length()), words, from, from + (1 << random.nextInt(13)));
+        save(server, claim, text.toString());
+      }
+      Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
+    }
+  }
+
   @Test
   public void aServerDoesNotStartIfAnotherOneHasASharedStorage() {
     nodes.get(1).serve((SegmentCalls) null);
@@ -374,7 +468,7 @@ public class OwnStorageTest {
     TestNodes.await(
         "both disks are full",
         () -> {
-          message[0] = assertThrows(IOException.class, () -> save(0, claim, "second")).getMessage();
+          message[0] = assertThrows(IOException.class, () -> save(0, claim, text(2))).getMessage();
           return message[0].split("is full").length == 3;
         });
     assertTrue(message[0], message[0].contains(nodes.get(1).id));
@@ -393,7 +487,7 @@ public class OwnStorageTest {
   public void segmentsThatNoPointerNeedsAreDeletedOnAllServers() throws Exception {
     long claim = claim(0);
     for (int i = 0; i < 10; i++) {
-      save(0, claim, "text " + i);
+      save(0, claim, text(i));
     }
     for (int server = 0; server < 3; server++) {
       int one = server;
@@ -421,7 +515,7 @@ public class OwnStorageTest {
     save(0, claim, "third");
     long next = claim(1);
     storages.get(1).checkpoint(NOTE, next, "two", Optional.empty()).orElseThrow();
-    save(1, next, "fourth");
+    save(1, next, text(4));
     change(new TreeCommand(TreeStep.MOVE_NOTE, NOTE).setPath("/moved"));
     for (int server = 0; server < 3; server++) {
       // The list of revisions, and the texts of two revisions and of the note.
@@ -436,7 +530,7 @@ public class OwnStorageTest {
           "first", new String(storages.get(server).read(NOTE, first), StandardCharsets.UTF_8));
       assertEquals(
           "third", new String(storages.get(server).read(NOTE, "HEAD"), StandardCharsets.UTF_8));
-      assertEquals("fourth", read(server));
+      assertEquals(text(4), read(server));
     }
   }
 

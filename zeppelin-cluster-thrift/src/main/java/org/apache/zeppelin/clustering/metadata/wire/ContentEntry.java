@@ -16,12 +16,14 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
 
   private static final org.apache.thrift.protocol.TField NOTE_FIELD_DESC = new org.apache.thrift.protocol.TField("note", org.apache.thrift.protocol.TType.STRUCT, (short)1);
   private static final org.apache.thrift.protocol.TField REVISIONS_FIELD_DESC = new org.apache.thrift.protocol.TField("revisions", org.apache.thrift.protocol.TType.STRUCT, (short)2);
+  private static final org.apache.thrift.protocol.TField PATCH_FIELD_DESC = new org.apache.thrift.protocol.TField("patch", org.apache.thrift.protocol.TType.STRING, (short)3);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ContentEntryStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ContentEntryTupleSchemeFactory();
 
   private @org.apache.thrift.annotation.Nullable SegmentPointer note; // required
   private @org.apache.thrift.annotation.Nullable SegmentPointer revisions; // optional
+  private @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -29,7 +31,11 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     /**
      * The list of revisions; absent while there are none.
      */
-    REVISIONS((short)2, "revisions");
+    REVISIONS((short)2, "revisions"),
+    /**
+     * Turns the text of `note` into the present one, see Patch.java. Needs format 7.
+     */
+    PATCH((short)3, "patch");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -49,6 +55,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
           return NOTE;
         case 2: // REVISIONS
           return REVISIONS;
+        case 3: // PATCH
+          return PATCH;
         default:
           return null;
       }
@@ -92,7 +100,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
   }
 
   // isset id assignments
-  private static final _Fields[] optionals = {_Fields.REVISIONS};
+  private static final _Fields[] optionals = {_Fields.REVISIONS,_Fields.PATCH};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -100,6 +108,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, SegmentPointer.class)));
     tmpMap.put(_Fields.REVISIONS, new org.apache.thrift.meta_data.FieldMetaData("revisions", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, SegmentPointer.class)));
+    tmpMap.put(_Fields.PATCH, new org.apache.thrift.meta_data.FieldMetaData("patch", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING        , true)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ContentEntry.class, metaDataMap);
   }
@@ -124,6 +134,9 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     if (other.isSetRevisions()) {
       this.revisions = new SegmentPointer(other.revisions);
     }
+    if (other.isSetPatch()) {
+      this.patch = org.apache.thrift.TBaseHelper.copyBinary(other.patch);
+    }
   }
 
   @Override
@@ -135,6 +148,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
   public void clear() {
     this.note = null;
     this.revisions = null;
+    this.patch = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -193,6 +207,46 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     }
   }
 
+  /**
+   * Turns the text of `note` into the present one, see Patch.java. Needs format 7.
+   */
+  public byte[] getPatch() {
+    setPatch(org.apache.thrift.TBaseHelper.rightSize(patch));
+    return patch == null ? null : patch.array();
+  }
+
+  public java.nio.ByteBuffer bufferForPatch() {
+    return org.apache.thrift.TBaseHelper.copyBinary(patch);
+  }
+
+  /**
+   * Turns the text of `note` into the present one, see Patch.java. Needs format 7.
+   */
+  public ContentEntry setPatch(byte[] patch) {
+    this.patch = patch == null ? (java.nio.ByteBuffer)null   : java.nio.ByteBuffer.wrap(patch.clone());
+    return this;
+  }
+
+  public ContentEntry setPatch(@org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch) {
+    this.patch = org.apache.thrift.TBaseHelper.copyBinary(patch);
+    return this;
+  }
+
+  public void unsetPatch() {
+    this.patch = null;
+  }
+
+  /** Returns true if field patch is set (has been assigned a value) and false otherwise */
+  public boolean isSetPatch() {
+    return this.patch != null;
+  }
+
+  public void setPatchIsSet(boolean value) {
+    if (!value) {
+      this.patch = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -212,6 +266,18 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       }
       break;
 
+    case PATCH:
+      if (value == null) {
+        unsetPatch();
+      } else {
+        if (value instanceof byte[]) {
+          setPatch((byte[])value);
+        } else {
+          setPatch((java.nio.ByteBuffer)value);
+        }
+      }
+      break;
+
     }
   }
 
@@ -224,6 +290,9 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
 
     case REVISIONS:
       return getRevisions();
+
+    case PATCH:
+      return getPatch();
 
     }
     throw new java.lang.IllegalStateException();
@@ -241,6 +310,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       return isSetNote();
     case REVISIONS:
       return isSetRevisions();
+    case PATCH:
+      return isSetPatch();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -276,6 +347,15 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         return false;
     }
 
+    boolean this_present_patch = true && this.isSetPatch();
+    boolean that_present_patch = true && that.isSetPatch();
+    if (this_present_patch || that_present_patch) {
+      if (!(this_present_patch && that_present_patch))
+        return false;
+      if (!this.patch.equals(that.patch))
+        return false;
+    }
+
     return true;
   }
 
@@ -290,6 +370,10 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     hashCode = hashCode * 8191 + ((isSetRevisions()) ? 131071 : 524287);
     if (isSetRevisions())
       hashCode = hashCode * 8191 + revisions.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetPatch()) ? 131071 : 524287);
+    if (isSetPatch())
+      hashCode = hashCode * 8191 + patch.hashCode();
 
     return hashCode;
   }
@@ -318,6 +402,16 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     }
     if (isSetRevisions()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.revisions, other.revisions);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetPatch(), other.isSetPatch());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetPatch()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.patch, other.patch);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -360,6 +454,16 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         sb.append("null");
       } else {
         sb.append(this.revisions);
+      }
+      first = false;
+    }
+    if (isSetPatch()) {
+      if (!first) sb.append(", ");
+      sb.append("patch:");
+      if (this.patch == null) {
+        sb.append("null");
+      } else {
+        org.apache.thrift.TBaseHelper.toString(this.patch, sb);
       }
       first = false;
     }
@@ -437,6 +541,14 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 3: // PATCH
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+                struct.patch = iprot.readBinary();
+                struct.setPatchIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -468,6 +580,13 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
           oprot.writeFieldEnd();
         }
       }
+      if (struct.patch != null) {
+        if (struct.isSetPatch()) {
+          oprot.writeFieldBegin(PATCH_FIELD_DESC);
+          oprot.writeBinary(struct.patch);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -491,9 +610,15 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       if (struct.isSetRevisions()) {
         optionals.set(0);
       }
-      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetPatch()) {
+        optionals.set(1);
+      }
+      oprot.writeBitSet(optionals, 2);
       if (struct.isSetRevisions()) {
         struct.revisions.write(oprot);
+      }
+      if (struct.isSetPatch()) {
+        oprot.writeBinary(struct.patch);
       }
     }
 
@@ -505,11 +630,15 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         struct.note = new SegmentPointer();
         struct.note.read(iprot);
         struct.setNoteIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(1);
+        java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           struct.revisions = new SegmentPointer();
           struct.revisions.read(iprot);
           struct.setRevisionsIsSet(true);
+        }
+        if (incoming.get(1)) {
+          struct.patch = iprot.readBinary();
+          struct.setPatchIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

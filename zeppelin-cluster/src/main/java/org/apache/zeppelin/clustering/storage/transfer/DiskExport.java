@@ -58,7 +58,7 @@ public final class DiskExport implements NoteSource {
               try {
                 ContentEntry content =
                     metadata.get(Keys.content(noteId)).orElseThrow().getValue().getContent();
-                read(noteId, content.getNote());
+                text(noteId, content);
                 part = "Revisions of ";
                 if (content.isSetRevisions()) {
                   for (StoredRevision revision :

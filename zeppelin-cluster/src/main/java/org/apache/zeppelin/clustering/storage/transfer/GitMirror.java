@@ -74,8 +74,8 @@ public final class GitMirror {
   /** The remote has the notes of this view; null if it can lack any. */
   private MetadataView pushed;
 
-  /** The texts that this server has read, by note id. */
-  private final Map<String, Map.Entry<SegmentPointer, ObjectId>> texts = new HashMap<>();
+  /** The texts that this server has read, with the versions of their pointers, by note id. */
+  private final Map<String, Map.Entry<Long, ObjectId>> texts = new HashMap<>();
 
   /** The lists of revisions that the remote has completely, by note id. */
   private final Map<String, SegmentPointer> lists = new HashMap<>();
@@ -429,11 +429,10 @@ public final class GitMirror {
         return Optional.empty();
       }
       ContentEntry pointer = entry.get().getValue().getContent();
-      Map.Entry<SegmentPointer, ObjectId> text = texts.get(noteId);
-      if (text == null
-          || !text.getKey().equals(pointer.getNote())
-          || !branch.isStored(text.getValue())) {
-        text = Map.entry(pointer.getNote(), store(noteId, pointer.getNote()));
+      long version = entry.get().getVersion();
+      Map.Entry<Long, ObjectId> text = texts.get(noteId);
+      if (text == null || text.getKey() != version || !branch.isStored(text.getValue())) {
+        text = Map.entry(version, branch.store(NoteFiles.ascii(source.text(noteId, pointer))));
         texts.put(noteId, text);
       }
       if (pointer.isSetRevisions() && !pointer.getRevisions().equals(lists.get(noteId))) {

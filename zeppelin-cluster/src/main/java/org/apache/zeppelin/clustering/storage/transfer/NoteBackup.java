@@ -225,9 +225,10 @@ public final class NoteBackup {
       notes.move(noteId, path);
       Entry content = content(view, noteId);
       if (!notes.has(noteId, content.getModifiedMillis()) || !texts.containsKey(noteId)) {
-        Optional<byte[]> text = read(noteId, content, content.getValue().getContent().getNote());
+        ContentEntry pointer = content.getValue().getContent();
+        Optional<byte[]> text = read(noteId, content, pointer.getNote());
         if (text.isPresent()) {
-          writeFile(noteId, path, text.get(), content.getModifiedMillis());
+          writeFile(noteId, path, Pointers.text(pointer, text.get()), content.getModifiedMillis());
         } else if (!salvage(noteId, path, content)) {
           lacks.add("Note " + path + " (" + noteId + "): no state of it is whole");
           return;

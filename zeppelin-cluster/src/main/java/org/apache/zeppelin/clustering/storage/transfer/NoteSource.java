@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 
@@ -15,7 +17,15 @@ public interface NoteSource {
   /** The metadata with everything that was committed before the call. */
   MetadataView latest() throws IOException;
 
-  /** Reads a note, a revision or a list of revisions. The caller must not change the bytes. */
+  /** Reads the present text of a note. The caller must not change the bytes. */
+  default byte[] text(String noteId, ContentEntry pointer) throws IOException {
+    return Pointers.text(pointer, read(noteId, pointer.getNote()));
+  }
+
+  /**
+   * Reads a revision, their list, or a note without its patch. The caller must not change the
+   * bytes.
+   */
   byte[] read(String noteId, SegmentPointer newest) throws IOException;
 
   /** Returns whether a read has failed because no disk has a segment, so that waiting is futile. */

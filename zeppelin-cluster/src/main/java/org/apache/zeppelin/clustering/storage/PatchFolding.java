@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the patches in the metadata few and short, by moving them into segments. An owner folds a
+ * patch that has grown, and the leader folds those of notes without an owner.
+ *
+ * <p>One thread calls {@link #run}; any thread may call {@link #admits}.
+ */
+final class PatchFolding implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(PatchFolding.class);
+
+  /** Leaves room for the saves that arrive before the fold. */
+  private static final int LONG_BYTES = Patch.MAX_BYTES / 4;
+
+  /** Bounds the metadata while folds fail, as on full disks. */
+  static final int MAX_NOTES = 1_000;
+
+  private final Metadata metadata;
+  private final NoteTexts texts;
+  private final SaveCoalescer writes;
+
+  /**
+   * The claims under which this object has saved, by note id. A claim in the metadata can be from
+   * before a restart, and the numbers of its segments are unknown.
+   */
+  private final Map<String, Long> claims = new ConcurrentHashMap<>();
+
+  /** The notes with a patch in {@link #seen}. */
+  private final Set<String> patched = new LinkedHashSet<>();
+
+  private MetadataView seen;
+  private volatile boolean full;
+
+  PatchFolding(Metadata metadata, NoteTexts texts, SaveCoalescer writes) {
+    this.metadata = metadata;
+    this.texts = texts;
+    this.writes = writes;
+  }
+
+  /** Registers a save of this server, and returns whether it may be a patch. */
+  boolean admits(String noteId, long claim) {
+    claims.merge(noteId, claim, Math::max);
+    MetadataView view = metadata.local();
+    return view.format().number() >= Format.PATCHES && (!full || length(view, noteId) > 0);
+  }
+
+  @Override
+  public void run() {
+    MetadataView view = metadata.local();
+    for (String noteId : view.changedSince(seen, Keys.CONTENT_PREFIX)) {
+      if (length(view, noteId) > 0) {
+        patched.add(noteId);
+      } else {
+        patched.remove(noteId);
+      }
+    }
+    claims.entrySet().removeIf(each -> hasEnded(view, each.getKey(), each.getValue()));
+    seen = view;
+    full = patched.size() >= MAX_NOTES;
+    for (String noteId : List.copyOf(patched)) {
+      long claim = view.version(Keys.note(noteId));
+      boolean due =
+          claim == 0
+              ? metadata.status().leading()
+              : claims.getOrDefault(noteId, 0L) == claim && length(view, noteId) > LONG_BYTES;
+      if (due && !fold(noteId, claim)) {
+        // The cause usually holds for all notes. If not, the others come first in the next run.
+        patched.remove(noteId);
+        patched.add(noteId);
+        return;
+      }
+    }
+  }
+
+  private static boolean hasEnded(MetadataView view, String noteId, long claim) {
+    return claim <= view.index() && claim != view.version(Keys.note(noteId));
+  }
+
+  private boolean fold(String noteId, long claim) {
+    try {
+      writes.write(
+          noteId,
+          this,
+          () -> {
+            CommittedNote last = texts.last(noteId, false);
+            if (last.hasPatch()) {
+              texts.fold(noteId, claim, last);
+            }
+          });
+      return true;
+    } catch (IOException | MetadataException e) {
+      LOG.debug("Patch not folded note={}", noteId, e);
+      if (claim != 0) {
+        // Each attempt of an owner leaves another segment behind, so wait for its next save.
+        claims.remove(noteId, claim);
+      }
+      return false;
+    }
+  }
+
+  private static int length(MetadataView view, String noteId) {
+    return view.read(
+            Keys.content(noteId),
+            entry -> {
+              ContentEntry pointer = entry.getValue().getContent();
+              return pointer.isSetPatch() ? pointer.bufferForPatch().remaining() : 0;
+            })
+        .orElse(0);
+  }
+}
