@@ -4,51 +4,87 @@ package org.apache.zeppelin.clustering.real;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Counts the bytes that a process receives over TCP, with {@code ss}. Linux only. Connections that
- * were closed meanwhile are missing.
+ * Counts what TCP connections receive, with {@code ss}. Linux only. A connection that was closed
+ * meanwhile counts up to the last {@link #sample} before that.
  */
 final class TcpTraffic {
 
   private static final Pattern SOCKET =
-      Pattern.compile("^\\S+ +\\d+ +\\d+ +(\\S+ +\\S+) .*\\bbytes_received:(\\d+)");
+      Pattern.compile(
+          "^\\S+ +\\d+ +\\d+ +(\\S+) +(\\S+)\\s.*\\bbytes_received:(\\d+).* data_segs_in:(\\d+)");
 
-  private final long pid;
-  private final Map<String, Long> before;
+  private final List<String> command;
+  private final String part;
+  private final Count bytes = new Count();
+  private final Count segments = new Count();
 
-  /** Starts to count. */
+  /** Starts to count what the process receives. */
   TcpTraffic(long pid) throws IOException, InterruptedException {
-    this.pid = pid;
-    this.before = sockets();
+    this(List.of("ss", "-tinpHO"), "pid=" + pid + ",");
+  }
+
+  private TcpTraffic(List<String> command, String part) throws IOException, InterruptedException {
+    this.command = command;
+    this.part = part;
+    sample();
+    bytes.sum = 0;
+    segments.sum = 0;
+  }
+
+  /** Starts to count both directions of the local connections to these ports. */
+  static TcpTraffic atPorts(List<Integer> ports) throws IOException, InterruptedException {
+    String filter =
+        ports.stream()
+            .map(port -> "sport = :" + port + " or dport = :" + port)
+            .collect(Collectors.joining(" or "));
+    return new TcpTraffic(List.of("ss", "-tinHO", filter), "");
   }
 
   /** The bytes since the start of the count. */
   long received() throws IOException, InterruptedException {
-    long sum = 0;
-    for (Map.Entry<String, Long> socket : sockets().entrySet()) {
-      sum += socket.getValue() - before.getOrDefault(socket.getKey(), 0L);
-    }
-    return sum;
+    sample();
+    return bytes.sum;
   }
 
-  /** The received bytes of each open connection, by its two addresses. */
-  private Map<String, Long> sockets() throws IOException, InterruptedException {
-    Process ss = new ProcessBuilder("ss", "-tinpHO").redirectErrorStream(true).start();
+  /** The TCP segments with data since the start of the count. */
+  long segments() throws IOException, InterruptedException {
+    sample();
+    return segments.sum;
+  }
+
+  /** Reads the counters of the open connections. */
+  void sample() throws IOException, InterruptedException {
+    Process ss = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(ss.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (ss.waitFor() != 0) {
-      throw new IOException("ss -tinpHO: " + output);
+      throw new IOException(String.join(" ", command) + ": " + output);
     }
-    Map<String, Long> received = new HashMap<>();
     for (String line : output.split("\n")) {
       Matcher socket = SOCKET.matcher(line);
-      if (line.contains("pid=" + pid + ",") && socket.find()) {
-        received.put(socket.group(1), Long.parseLong(socket.group(2)));
+      if (line.contains(part) && socket.find()) {
+        String addresses = socket.group(1) + " " + socket.group(2);
+        bytes.update(addresses, Long.parseLong(socket.group(3)));
+        segments.update(addresses, Long.parseLong(socket.group(4)));
       }
     }
-    return received;
+  }
+
+  private static final class Count {
+    final Map<String, Long> last = new HashMap<>();
+    long sum;
+
+    void update(String addresses, long value) {
+      long before = last.getOrDefault(addresses, 0L);
+      // A smaller value is from a new connection with the same addresses.
+      sum += value < before ? value : value - before;
+      last.put(addresses, value);
+    }
   }
 }
