@@ -41,7 +41,11 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  process, and a start for a run; compared with the same before the users came
   calls          calls over TLS to interpreter processes on other machines; compared with the same
                  calls in clear text
-  team           ten users who create, edit, run and remove notes, some with Spark, and share a note
+  team           sixty users who edit and run their notes every 1 to 5 s, on three and five servers:
+                 processor time, fsyncs, messages and bytes for an action, waiting times, threads
+                 and idle load; compared with one plain Zeppelin, which runs first. Needs gcc and
+                 ss. With --rounds, it runs soak instead
+  soak           ten users who create, edit, run and remove notes, some with Spark, and share a note
                  of 30 MB: first without pauses, compared with one plain Zeppelin; then with pauses:
                  failed actions, and the memory, threads and open files of each server at the end,
                  compared with those after a sixth of the time
@@ -57,16 +61,21 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  drained, crashes or loses power; compared with the same without a fault. Needs
                  root, chromedriver, nginx and haproxy
 
-  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9; typing: 4); for team, the
+  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9; typing: 4); for soak, the
                  minutes with pauses (default: 60); for import, the number of notes (default:
                  20000); the same for schedules (default: 1000); for run, the number of paragraphs
   --notes N,N    with tree: the numbers of notes (default: 2000,20000,100000)
   --processes PERCENT  with schedules: share of the notes that start an interpreter process
                  (default: 100); the others have a %conf paragraph
-  --seconds N    with busy: how long the users work (default: 240)
+  --seconds N    with busy: how long the users work (default: 240); with team: the length of each
+                 window (default: 60)
+  --servers N,N  with team: the numbers of servers; 1 is the plain Zeppelin (default: 1,3,5)
+  --windows A,B  with team: third (minute), settled (JIT), idle (default: all three)
+  --fsync N,N    with team: the milliseconds that are added to each fsync (default: 0,5)
+  --warm-up N    with team: the longest warm-up before "settled", in seconds (default: 900)
   --module JAR   with run: also compare with three servers that have this build of the module
   --rows A,B     with start: measure only these rows
-  --tls          with metadata: compare a cluster with TLS and one without
+  --tls          with metadata: compare a cluster with TLS and one without; with team: use TLS
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
   --json         print all measured values instead of medians
@@ -74,9 +83,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  benchmarks are deleted
 
 Each figure is the median of the rounds, with the smallest and the largest. It is compared with a
-figure that was measured in the same minute. Needs a build: mvn -DskipTests package. failover takes
-about 1.5 minutes a round, cost about 12, team more than an hour, the others ten to twenty minutes.
-Nothing else should run on the machine.
+figure that was measured in the same run. Needs a build: mvn -DskipTests package. failover takes
+about 1.5 minutes a round, cost about 12, team up to 75, soak more than an hour, the others ten to
+twenty minutes. Nothing else should run on the machine.
 USAGE
 }
 
@@ -91,6 +100,10 @@ notes=''
 tls=false
 shared=false
 processes=''
+servers=1,3,5
+windows=third,settled,idle
+fsync=0,5
+warm_up=900
 zeppelin=''
 dir=$root/target/bench
 (($#)) || {
@@ -109,7 +122,7 @@ case $what in
   typing) rounds=4 ;;
   cost) rounds=1 ;;
   tree) rounds=9 ;;
-  team) rounds=60 ;;
+  team | soak) rounds=60 ;;
   busy) rounds=240 ;;
   run) rounds=1000 ;;
   import) rounds=20000 ;;
@@ -117,10 +130,17 @@ case $what in
   *) fail "unknown benchmark '$what': see --help" ;;
 esac
 shift
+for argument in "$@"; do
+  if [[ $what == team && $argument == --rounds ]]; then
+    say "team with --rounds is the benchmark soak"
+    what=soak
+  fi
+done
 while (($#)); do
   case $1 in
     --rounds | --seconds | --dir)
-      [[ $1 != --seconds || $what == busy ]] || fail "--seconds can be used only with busy"
+      [[ $1 != --seconds || $what =~ ^(busy|team)$ ]] ||
+        fail "--seconds can be used only with busy and team"
       (($# > 1)) || fail "$1 needs a value"
       if [[ $1 == --dir ]]; then
         dir=$2
@@ -162,6 +182,28 @@ while (($#)); do
       rows=$2
       shift
       ;;
+    --servers | --windows | --fsync | --warm-up)
+      [[ $what == team ]] || fail "$1 can be used only with team"
+      case $1 in
+        --servers)
+          [[ ${2:-}, =~ ^([1-9],)+$ ]] || fail "--servers needs numbers from 1 to 9"
+          servers=$2
+          ;;
+        --windows)
+          [[ ${2:-}, =~ ^((third|settled|idle),)+$ ]] || fail "--windows needs third, settled or idle"
+          windows=$2
+          ;;
+        --fsync)
+          [[ ${2:-}, =~ ^([0-9]{1,3},)+$ ]] || fail "--fsync needs milliseconds from 0 to 999"
+          fsync=$2
+          ;;
+        --warm-up)
+          [[ ${2:-} =~ ^[0-9]{1,4}$ ]] || fail "--warm-up needs seconds from 0 to 9999"
+          warm_up=$2
+          ;;
+      esac
+      shift
+      ;;
     --tls) tls=true ;;
     --shared-storage) shared=true ;;
     --json) form=json ;;
@@ -170,7 +212,7 @@ while (($#)); do
   shift
 done
 [[ -z $rows || $what == start ]] || fail "--rows can be used only with start"
-$tls && [[ $what != metadata ]] && fail "--tls can be used only with metadata"
+$tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with metadata and team"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $dir == /* ]] || dir=$PWD/$dir
 
@@ -185,7 +227,17 @@ jar=$(compgen -G "$root/zeppelin-cluster/target/zeppelin-cluster-*.jar")
 rm -rf -- "${dir:?}/plain" "${dir:?}/tls" "${dir:?}/cluster" "${dir:?}/floor" "${dir:?}/few" "${dir:?}/many"
 mkdir -p -- "$dir"
 option=()
-if $tls; then
+if [[ $what == team ]]; then
+  command -v ss >/dev/null || fail "team needs the program ss: install iproute2"
+  gcc -shared -fPIC -o "$dir/fsync.so" "$root/dev/machine/fsync.c" ||
+    fail "cannot compile the library that counts fsyncs: install gcc and libc6-dev"
+  secret=''
+  if $tls; then
+    secret=$dir/secret
+    (umask 077 && head -c 32 /dev/urandom | base64 >"$secret")
+  fi
+  option=("$servers" "$windows" "$fsync" "$warm_up" "$secret")
+elif $tls; then
   "$root/dev/make-certs.sh" "$dir/certificates" localhost >&2
   option=("$dir/certificates")
 fi

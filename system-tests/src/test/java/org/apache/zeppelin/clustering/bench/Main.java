@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
 import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
+import org.apache.zeppelin.clustering.real.SoakBench;
 import org.apache.zeppelin.clustering.real.StartBench;
 import org.apache.zeppelin.clustering.real.TeamBench;
 import org.apache.zeppelin.clustering.real.TreeBench;
@@ -30,7 +31,7 @@ public final class Main {
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
    *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
    *     rows for {@code start}, {@code --shared-storage} for {@code notes}, a percentage for {@code
-   *     schedules}, or numbers of notes for {@code tree}
+   *     schedules}, numbers of notes for {@code tree}, or the options of {@link TeamBench}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -67,7 +68,11 @@ public final class Main {
         new SchedulesBench(dir, rounds, Integer.parseInt(option.orElse("100")), report).run();
         break;
       case "team":
-        new TeamBench(dir, rounds, report).run();
+        new TeamBench(dir, rounds, report, Arrays.copyOfRange(arguments, 4, arguments.length))
+            .run();
+        break;
+      case "soak":
+        new SoakBench(dir, rounds, report).run();
         break;
       case "cost":
         new CostBench(dir, rounds, report).run();

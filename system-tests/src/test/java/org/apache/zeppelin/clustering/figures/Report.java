@@ -75,8 +75,14 @@ public final class Report {
               .toJson(figures.values().stream().map(Figure::plain).collect(Collectors.toList())));
     } else {
       System.out.println("median (smallest to largest), number of measurements");
-      figures.values().forEach(figure -> System.out.println(figure.text()));
+      System.out.print(text());
     }
+  }
+
+  String text() {
+    return figures.values().stream()
+        .map(figure -> figure.text() + "\n")
+        .collect(Collectors.joining());
   }
 
   static double median(List<Double> values) {
@@ -84,7 +90,7 @@ public final class Report {
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 
-  private static String number(double value) {
+  static String number(double value) {
     if (value >= 100 || value == Math.rint(value)) {
       return String.format(Locale.ROOT, "%.0f", value);
     }

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,6 +16,9 @@ final class Jvm {
 
   /** Matches Java threads only. Internal threads of the JVM have no number. */
   private static final Pattern THREAD = Pattern.compile("^\"(.*)\" #\\d+", Pattern.MULTILINE);
+
+  private static final Pattern NATIVE_ID =
+      Pattern.compile("^\"(.*)\" .* nid=(\\w+)", Pattern.MULTILINE);
 
   private static final Pattern TOTAL =
       Pattern.compile("^Total\\s+\\d+\\s+(\\d+)\\s*$", Pattern.MULTILINE);
@@ -30,6 +35,16 @@ final class Jvm {
     Matcher thread = THREAD.matcher(ask("Thread.print"));
     while (thread.find()) {
       names.add(thread.group(1));
+    }
+    return names;
+  }
+
+  /** Returns the whole names of the threads by their ids in Linux, which keeps 15 characters. */
+  Map<Long, String> threadsById() throws IOException, InterruptedException {
+    Map<Long, String> names = new HashMap<>();
+    Matcher thread = NATIVE_ID.matcher(ask("Thread.print"));
+    while (thread.find()) {
+      names.put(Long.decode(thread.group(2)), thread.group(1));
     }
     return names;
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class Team {
 
   private static final int PEOPLE = 10;
+  private static final long REST_SECONDS = 90;
   private static final String HUNDRED_MEGABYTES = "100000000";
   private static final String[][] USERS = {{"ann", "spring"}, {"bob", "autumn"}, {"eve", "winter"}};
 
@@ -114,6 +115,11 @@ final class Team {
     }
     System.err.println("Completed in " + seconds + " s: " + tally);
     return tally;
+  }
+
+  /** Nobody works until the idle threads of pools have ended, which takes 60 s. */
+  static void rest() throws InterruptedException {
+    TimeUnit.SECONDS.sleep(REST_SECONDS);
   }
 
   /** Creates new users. Each has a new folder for notes. */

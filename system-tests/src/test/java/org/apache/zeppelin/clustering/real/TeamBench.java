@@ -2,95 +2,212 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.figures.Report;
+import org.apache.zeppelin.clustering.figures.TeamFigures;
+import org.apache.zeppelin.clustering.figures.TeamWindow;
+import org.apache.zeppelin.clustering.figures.ThreadTimes;
+import org.apache.zeppelin.clustering.figures.WarmUp;
 
 /**
- * Measures how many actions ten users complete in 4 min without pauses, on three servers and on one
- * plain Zeppelin. Then the users of the three servers work with pauses. The report has their
- * failures, and the memory, threads and open files of each server after a sixth of this time and at
- * its end.
+ * Measures what the actions of {@link Authors} cost each server, and how long they take. The plain
+ * Zeppelin and each cluster have the machine to themselves. docs/performance.md has the method.
  */
 public final class TeamBench {
 
-  private static final int SERVERS = 3;
-  private static final long BUSY_SECONDS = 240;
-  private static final long PAUSE_MILLIS = 3_000;
-  private static final int LARGE_CHARS = 30_000_000;
+  private static final int TWO_MINUTES = 120;
+  private static final int STEP_SECONDS = 5;
 
-  /** Idle threads of pools end after 60 s. */
-  private static final long SETTLING_SECONDS = 90;
+  /** A plain Zeppelin starts ten runs a second, so it has a queue after the warm-up. */
+  private static final int SLOWING_SECONDS = 15;
 
-  private static final String PLAIN = "a plain Zeppelin";
-  private static final String WITHOUT_PAUSES = " of four minutes without pauses";
-  private static final String WITH_PAUSES = " with pauses";
-  private static final String AFTER_A_SIXTH = "after a sixth of the time";
+  /** The time of a compiler thread that has ended would count as other work. */
+  private static final String KEEP_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads ";
 
   private final Path dir;
-  private final int minutes;
+  private final int seconds;
   private final Report report;
+  private final TeamFigures figures;
+  private final int[] sites;
+  private final List<String> windows;
+  private final int[] delays;
+  private final int warmUpSeconds;
+  private final String secret;
 
   /**
-   * @param minutes how long the users work with pauses
+   * @param seconds the length of each window
+   * @param options the values of --servers, --windows, --fsync and --warm-up, and the file of a
+   *     secret for TLS or an empty text
    */
-  public TeamBench(Path dir, int minutes, Report report) {
+  public TeamBench(Path dir, int seconds, Report report, String... options) {
     this.dir = dir;
-    this.minutes = minutes;
+    this.seconds = seconds;
     this.report = report;
+    this.figures = new TeamFigures(report);
+    this.sites = ascending(options[0]);
+    this.windows = List.of(options[1].split(","));
+    this.delays = ascending(options[2]);
+    this.warmUpSeconds = Integer.parseInt(options[3]);
+    this.secret = options[4];
+  }
+
+  private static int[] ascending(String numbers) {
+    return Arrays.stream(numbers.split(","))
+        .mapToInt(Integer::parseInt)
+        .distinct()
+        .sorted()
+        .toArray();
   }
 
   /** Starts the servers, measures, and stops the servers. */
-  public void run() throws Exception {
-    Tally plain;
-    try (RealCluster server = Team.up(dir, 1, "")) {
-      plain = new Team(server, 1, false, LARGE_CHARS).work(BUSY_SECONDS, 0);
-    }
-    try (RealCluster cluster = Team.up(dir, SERVERS, "")) {
-      Team team = new Team(cluster, SERVERS, false, LARGE_CHARS);
-      compare(team.work(BUSY_SECONDS, 0), plain);
-      long seconds = TimeUnit.MINUTES.toSeconds(minutes);
-      Tally first = team.work(seconds / 6, PAUSE_MILLIS);
-      List<Footprint> before = footprints(cluster);
-      Tally rest = team.work(seconds - seconds / 6, PAUSE_MILLIS);
-      for (String what : new String[] {"notes", "edits", "runs", "failures"}) {
-        report.add(what + WITH_PAUSES, "", first.of(what) + rest.of(what));
-      }
-      List<Footprint> after = footprints(cluster);
-      for (int i = 0; i < SERVERS; i++) {
-        stay("live objects", "MB", after.get(i).liveMegabytes, before.get(i).liveMegabytes);
-        stay("Java threads", "", after.get(i).threads, before.get(i).threads);
-        stay("open files", "", after.get(i).openFiles, before.get(i).openFiles);
+  public void run() throws IOException, InterruptedException {
+    Fsyncs fsyncs = new Fsyncs(dir);
+    for (int servers : sites) {
+      System.err.println(TeamFigures.site(servers) + ": starting");
+      try (RealCluster cluster = up(servers, fsyncs)) {
+        new Site(cluster, servers, fsyncs).measure();
       }
     }
   }
 
-  private void compare(Tally cluster, Tally plain) {
-    for (String what : new String[] {"notes", "edits", "runs"}) {
-      report.add(what + " in 4 min without pauses", "", cluster.of(what), PLAIN, plain.of(what));
-      report.atLeastTimes(what + " in 4 min without pauses", 0.7);
+  private RealCluster up(int servers, Fsyncs fsyncs) throws IOException, InterruptedException {
+    List<String> options = new ArrayList<>(fsyncs.options());
+    options.add("--fresh");
+    if (servers == 1) {
+      options.add("--plain");
+    } else if (!secret.isEmpty()) {
+      options.addAll(List.of("--set", "zeppelin.cluster.secret.file=" + secret));
     }
-    report.add(
-        "failures in 4 min without pauses",
-        "",
-        cluster.of("failures"),
-        PLAIN,
-        plain.of("failures"));
+    Map<String, String> environment =
+        Map.of(
+            "ZEPPELIN_MEM", "-Xmx1g",
+            "ZEPPELIN_JAVA_OPTS",
+                KEEP_COMPILERS + System.getenv().getOrDefault("ZEPPELIN_JAVA_OPTS", ""),
+            "ZEPPELIN_INTP_JAVA_OPTS", "");
+    Path files = dir.resolve(servers == 1 ? "plain" : "cluster/" + servers);
+    return RealCluster.up(files, servers, environment, options.toArray(new String[0]));
   }
 
-  private void stay(String what, String unit, double after, double before) {
-    report.add("a server at the end: " + what, unit, after, AFTER_A_SIXTH, before);
-  }
+  /** One plain server, or one cluster. */
+  private final class Site {
+    private final RealCluster cluster;
+    private final int servers;
+    private final Fsyncs fsyncs;
+    private final Authors authors = new Authors();
+    private final List<Long> pids = new ArrayList<>();
+    private final List<Integer> ports = new ArrayList<>();
 
-  private static List<Footprint> footprints(RealCluster cluster)
-      throws IOException, InterruptedException {
-    TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
-    List<Footprint> all = new ArrayList<>();
-    for (int server = 1; server <= SERVERS; server++) {
-      all.add(new Footprint(cluster.pid(server)));
+    Site(RealCluster cluster, int servers, Fsyncs fsyncs) throws IOException, InterruptedException {
+      this.cluster = cluster;
+      this.servers = servers;
+      this.fsyncs = fsyncs;
+      for (int server = 1; server <= servers; server++) {
+        long pid = cluster.pid(server);
+        fsyncs.requireIn(pid);
+        pids.add(pid);
+        int servicePort = cluster.raftPort(server) + 1_000;
+        ports.addAll(List.of(cluster.raftPort(server), servicePort));
+      }
     }
-    return all;
+
+    void measure() throws IOException, InterruptedException {
+      if (servers > 1) {
+        cluster.awaitOnline(servers);
+      }
+      try (authors) {
+        authors.start(cluster, servers);
+        System.err.println(TeamFigures.site(servers) + ": the users begin, pids " + pids);
+        if (windows.contains("third")) {
+          TimeUnit.SECONDS.sleep(TWO_MINUTES);
+          for (int delay : delays) {
+            window(delay == delays[0] ? "third minute" : "after the third minute", delay);
+          }
+        }
+        if (windows.contains("settled")) {
+          warmUp();
+          for (int delay : delays) {
+            window(TeamFigures.SETTLED, delay);
+          }
+        }
+      }
+      if (windows.contains("idle")) {
+        TimeUnit.SECONDS.sleep(seconds);
+        window(TeamFigures.IDLE, 0);
+      }
+    }
+
+    private void warmUp() throws IOException, InterruptedException {
+      WarmUp warmUp = new WarmUp();
+      int passed = 0;
+      while (passed < warmUpSeconds && !warmUp.isSettled()) {
+        authors.speed(warmUp.speed());
+        TimeUnit.SECONDS.sleep(STEP_SECONDS);
+        passed += STEP_SECONDS;
+        warmUp.step(times(), Files.readAllLines(Path.of("/proc/stat")).get(0));
+        if (passed % 30 == 0) {
+          System.err.printf(
+              "  warm-up %d s: pauses divided by %.1f, JIT %.0f %%%n",
+              passed, warmUp.speed(), warmUp.jitPercent());
+        }
+      }
+      String until = warmUp.isSettled() ? "until JIT had settled" : "ended BEFORE JIT had settled";
+      report.add(TeamFigures.site(servers) + ": warm-up, " + until, "s", passed);
+      authors.speed(1);
+      TimeUnit.SECONDS.sleep(SLOWING_SECONDS);
+    }
+
+    private void window(String period, int delay) throws IOException, InterruptedException {
+      fsyncs.delay(delay);
+      TcpTraffic traffic = TcpTraffic.atPorts(ports);
+      List<ThreadTimes> before = times();
+      long fsyncsBefore = fsyncs.count();
+      authors.take();
+      long begin = System.nanoTime();
+      for (int left = seconds; left > 0; left -= STEP_SECONDS) {
+        traffic.sample();
+        TimeUnit.SECONDS.sleep(Math.min(left, STEP_SECONDS));
+      }
+      long bytes = traffic.received();
+      long messages = traffic.segments();
+      List<ThreadTimes> used = ThreadTimes.between(before, times());
+      long synced = fsyncs.count() - fsyncsBefore;
+      Authors.Actions actions = authors.take();
+      double passed = (System.nanoTime() - begin) / 1e9;
+      fsyncs.delay(0);
+
+      TeamWindow window = new TeamWindow(used, passed);
+      // After the window, because jcmd takes processor time and pauses the server.
+      Map<Long, String> names = new Jvm(pids.get(window.busiest())).threadsById();
+      boolean idle = period.equals(TeamFigures.IDLE);
+      if (idle) {
+        window.idle(names);
+      } else {
+        window.failures(actions.failed, actions.timedOut);
+        window.work(actions.edits, actions.runs, names);
+      }
+      String unit = idle ? "a second" : "an action";
+      double divisor = idle ? passed : actions.edits.size() + actions.runs.size();
+      window.add("fsyncs of all servers", unit, synced / divisor);
+      if (servers > 1) {
+        window.add("messages between servers", unit, messages / divisor);
+        window.add("bytes between servers", unit, bytes / divisor);
+      }
+      System.err.println(TeamFigures.title(servers, period, delay) + "\n" + window);
+      figures.add(servers, period, delay, window);
+    }
+
+    private List<ThreadTimes> times() throws IOException {
+      List<ThreadTimes> times = new ArrayList<>();
+      for (long pid : pids) {
+        times.add(ThreadTimes.of(pid));
+      }
+      return times;
+    }
   }
 }

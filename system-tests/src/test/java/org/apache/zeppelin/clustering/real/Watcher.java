@@ -157,6 +157,7 @@ final class Watcher implements AutoCloseable {
   private CompletableFuture<Long> next(Consumer<String> reader, String... parts) {
     Expected next = new Expected(reader, parts);
     expected.add(next);
+    next.came.whenComplete((at, failure) -> expected.remove(next));
     return next.came;
   }
 
