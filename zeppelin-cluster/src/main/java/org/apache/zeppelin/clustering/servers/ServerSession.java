@@ -53,10 +53,9 @@ final class ServerSession implements AutoCloseable {
   private final ScheduleZone zone;
   private final LongSupplier nanoTicker;
   private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
-  // Its thread stays: without the end of an event, this server opens no other session.
   private final ExecutorService events = DaemonThreads.scheduler("zeppelin-cluster-session-events");
   private final ScheduledExecutorService loop =
-      DaemonThreads.scheduler("zeppelin-cluster-heartbeat");
+      DaemonThreads.dedicated("zeppelin-cluster-heartbeat");
   private final ServerLease lease;
 
   // Used only by the thread of the loop.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class DaemonThreads {
 
   private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
-  private static final int KEEP_SECONDS = 30;
+  static final int KEEP_SECONDS = 3;
   private static final int END_SECONDS = 5;
 
   private DaemonThreads() {}
@@ -48,30 +49,43 @@ public final class DaemonThreads {
     return thread;
   }
 
-  /** Returns an executor with one thread. Its delayed tasks are dropped when it is shut down. */
+  /**
+   * Returns a {@link ScheduledLane}: it runs one task at a time on shared threads. Its delayed
+   * tasks are dropped when it is shut down.
+   */
   public static ScheduledExecutorService scheduler(String name) {
-    ScheduledThreadPoolExecutor executor =
-        new ScheduledThreadPoolExecutor(1, work -> thread(work, name));
+    return new ScheduledLane(name);
+  }
+
+  /**
+   * As {@link #scheduler}, with a thread of its own. For tasks that must be on time even if the JVM
+   * cannot create a thread, and for delays on the path of each commit.
+   */
+  public static ScheduledExecutorService dedicated(String name) {
+    return timer(work -> thread(work, name));
+  }
+
+  static ScheduledExecutorService timer(ThreadFactory factory) {
+    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, factory);
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     return executor;
   }
 
-  /** Returns an executor with up to this many threads and an unbounded queue. */
+  /** Returns a {@link Lane} with up to this many shared threads and an unbounded queue. */
   public static ThreadPoolExecutor pool(String name, int threads) {
-    ThreadPoolExecutor executor =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            KEEP_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            numbered(name));
-    executor.allowCoreThreadTimeOut(true);
-    return executor;
+    return new Lane(name, threads);
   }
 
-  /** Returns an executor that starts a thread whenever all others are busy. */
+  /** Returns a {@link Lane} in which no task waits for another. */
+  public static ExecutorService pool(String name) {
+    return pool(name, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Returns an executor that starts a thread whenever all others are busy. It shares no threads, so
+   * the thread-local values of users' requests stay in it.
+   */
   public static ExecutorService cached(String name) {
     return new ThreadPoolExecutor(
         0,
@@ -106,17 +120,33 @@ public final class DaemonThreads {
    */
   public static void repeat(
       ScheduledExecutorService executor, Runnable task, long first, long delay, TimeUnit unit) {
-    executor.scheduleWithFixedDelay(
+    executor.scheduleWithFixedDelay(logged(task, unit.toMillis(delay)), first, delay, unit);
+  }
+
+  /** Runs the attempt at once, and again after each pause until it returns true. */
+  public static void repeatUntil(
+      ScheduledExecutorService executor, BooleanSupplier attempt, long pauseMillis) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Runnable task =
         () -> {
-          try {
-            task.run();
-          } catch (RuntimeException | Error e) {
-            LOG.error("Periodic task failed, it runs again after={}ms", unit.toMillis(delay), e);
+          if (!done.isDone() && attempt.getAsBoolean()) {
+            done.complete(null);
           }
-        },
-        first,
-        delay,
-        unit);
+        };
+    Future<?> repeated =
+        executor.scheduleWithFixedDelay(
+            logged(task, pauseMillis), 0, pauseMillis, TimeUnit.MILLISECONDS);
+    done.thenRun(() -> repeated.cancel(false));
+  }
+
+  private static Runnable logged(Runnable task, long pauseMillis) {
+    return () -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error e) {
+        LOG.error("Periodic task failed, it runs again after={}ms", pauseMillis, e);
+      }
+    };
   }
 
   /** Runs the task, unless the executor is shut down. */

@@ -213,8 +213,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             System::nanoTime);
     tree.connect(peers, openNotes, gateways.storages.files(), storage);
     this.delayedSaves =
-        new DelayedSaves(
-            openNotes.owners(), localNotes, DaemonThreads.cached("cluster-note-saves"));
+        new DelayedSaves(openNotes.owners(), localNotes, DaemonThreads.pool("cluster-note-saves"));
     this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
     this.pageTurns =
         new PageTurns(

@@ -27,7 +27,7 @@ final class AppliedState {
   private static final long SHARED_MILLIS = 30;
 
   private final Executor callbacks;
-  private final ExecutorService watching = DaemonThreads.cached("metadata-watch");
+  private final ExecutorService watching = DaemonThreads.pool("metadata-watch");
   private final Executor telling =
       new SharedThread(
           watching,

@@ -37,7 +37,7 @@ final class DiskWatch {
   private final Supplier<List<String>> missing;
   private final Runnable withdrawn;
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("metadata-disk-timer");
-  private final ExecutorService threads = DaemonThreads.cached("metadata-disk");
+  private final ExecutorService threads = DaemonThreads.pool("metadata-disk");
 
   /**
    * @param withdrawn called each time this server withdraws; may block

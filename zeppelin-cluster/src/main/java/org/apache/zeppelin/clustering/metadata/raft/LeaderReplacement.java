@@ -30,7 +30,7 @@ final class LeaderReplacement {
 
   private static final int CONNECT_MILLIS = 100;
 
-  private final ExecutorService connects = DaemonThreads.cached("metadata-leader-connect");
+  private final ExecutorService connects = DaemonThreads.pool("metadata-leader-connect");
   private final MetadataSettings settings;
   private final RaftNode node;
   private final CurrentMembers membership;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderRole {
 
   /** For changes that Ratis does not report. Reported changes are checked at once. */
-  private static final int LOOK_EVERY_MILLIS = 200;
+  private static final int LOOK_EVERY_MILLIS = 250;
 
   static final long NOT_LEADING = -1;
 

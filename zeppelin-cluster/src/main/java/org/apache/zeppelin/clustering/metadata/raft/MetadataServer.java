@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClientRpc;
@@ -80,7 +79,7 @@ public final class MetadataServer implements AutoCloseable {
   private final ExecutorService callbacks =
       DaemonThreads.pool("metadata-callback", CALLBACK_THREADS);
   private final ExecutorService answering = DaemonThreads.pool("metadata-answer", CALLBACK_THREADS);
-  private final ScheduledExecutorService clock = DaemonThreads.scheduler("metadata-clock");
+  private final ScheduledExecutorService clock = DaemonThreads.dedicated("metadata-clock");
   private final AppliedState appliedState = new AppliedState(callbacks);
   private final RaftClientRpc rpc;
   private final PeerClient peers;
@@ -279,12 +278,13 @@ public final class MetadataServer implements AutoCloseable {
    * server is a member.
    */
   public void identify() {
-    DaemonThreads.repeat(
+    DaemonThreads.repeatUntil(
         clock,
-        () -> node.identity().complete(metadata()),
-        0,
-        IDENTIFY_MILLIS,
-        TimeUnit.MILLISECONDS);
+        () -> {
+          node.identity().complete(metadata());
+          return identity().isComplete();
+        },
+        IDENTIFY_MILLIS);
   }
 
   /** Of the cluster to which this server's data belong. Can be called before the start. */

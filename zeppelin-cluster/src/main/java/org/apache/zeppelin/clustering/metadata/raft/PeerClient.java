@@ -38,7 +38,7 @@ final class PeerClient {
   private final AtomicLong calls = new AtomicLong();
   private final Set<String> connected = ConcurrentHashMap.newKeySet();
   private final Set<RaftPeerId> reconnecting = ConcurrentHashMap.newKeySet();
-  private final ExecutorService reconnects = DaemonThreads.cached("metadata-reconnect");
+  private final ExecutorService reconnects = DaemonThreads.pool("metadata-reconnect");
 
   /**
    * @param local sends a request to the Raft server of this JVM

@@ -62,7 +62,7 @@ final class Reachability {
   private final Map<String, Boolean> faults = new ConcurrentHashMap<>();
 
   private final Set<String> being = ConcurrentHashMap.newKeySet();
-  private final ExecutorService askers = DaemonThreads.cached("metadata-reach-ask");
+  private final ExecutorService askers = DaemonThreads.pool("metadata-reach-ask");
   private final ScheduledExecutorService clock = DaemonThreads.scheduler("metadata-reach");
   private volatile boolean closed;
 

@@ -56,7 +56,7 @@ public final class PageLinks implements AutoCloseable {
   /** Its own thread: all other timers can wait for the disk or for a majority. */
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-page-heartbeats");
 
-  private final ExecutorService pongs = DaemonThreads.cached("cluster-pongs");
+  private final ExecutorService pongs = DaemonThreads.pool("cluster-pongs");
 
   /** What a heartbeat says about this server. */
   public enum State {

@@ -17,6 +17,11 @@ public final class Pool extends ThreadPoolExecutor {
 
   private final Lanes lanes;
 
+  /** Replaces a lane. */
+  public Pool(String name, int max) {
+    this(0, max, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread::new);
+  }
+
   public Pool(
       int core,
       int max,

@@ -21,6 +21,7 @@ final class Weaver {
   private static final String FILES = Type.getInternalName(WovenFiles.class);
   private static final String CONCURRENT = "java/util/concurrent/";
 
+  private static final String THREADS = "org/apache/zeppelin/clustering/threads/";
   private static final String CALLS = "org/apache/zeppelin/clustering/rpc/";
 
   /** Replaced methods with all their overloads, and the classes with the replacements. */
@@ -61,8 +62,14 @@ final class Weaver {
   /** Classes that are replaced where an object is created. */
   private static final Map<String, String> CLASSES =
       Map.of(
-          CONCURRENT + "ThreadPoolExecutor", Type.getInternalName(Pool.class),
-          CONCURRENT + "ScheduledThreadPoolExecutor", Type.getInternalName(Timer.class));
+          THREADS + "Lane",
+          Type.getInternalName(Pool.class),
+          THREADS + "ScheduledLane",
+          Type.getInternalName(Timer.class),
+          CONCURRENT + "ThreadPoolExecutor",
+          Type.getInternalName(Pool.class),
+          CONCURRENT + "ScheduledThreadPoolExecutor",
+          Type.getInternalName(Timer.class));
 
   private Weaver() {}
 
