@@ -61,6 +61,7 @@ public final class Draining implements AutoCloseable {
   private CompletableFuture<Integer> notesLeft;
 
   private long notesNanos;
+  private boolean repeating;
   private boolean gaveUp;
   private boolean empty;
 
@@ -79,8 +80,25 @@ public final class Draining implements AutoCloseable {
 
   /** Starts to check whether this server is being drained. */
   public void start() {
-    servers.addDrainListener(drain -> DaemonThreads.offer(thread, this::check));
-    DaemonThreads.repeat(thread, this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    servers.addDrainListener(drain -> DaemonThreads.offer(thread, this::follow));
+    DaemonThreads.offer(thread, this::follow);
+  }
+
+  /** Checks at once, and repeatedly while there is a drain. */
+  private void follow() {
+    if (repeating) {
+      check();
+      return;
+    }
+    DaemonThreads.repeatUntil(
+        thread,
+        () -> {
+          check();
+          repeating = sinceNanos.isPresent();
+          return !repeating;
+        },
+        CHECK_MILLIS);
+    repeating = true;
   }
 
   private void check() {

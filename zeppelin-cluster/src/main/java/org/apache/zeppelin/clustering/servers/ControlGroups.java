@@ -25,6 +25,9 @@ final class ControlGroups {
   private static final Pattern MOUNT =
       Pattern.compile("(?:\\S+ ){3}(/\\S*) /(\\S*) .* - (cgroup2?) \\S* (\\S+)");
 
+  private static final Pattern SPACES = Pattern.compile(" +");
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+
   private ControlGroups() {}
 
   /**
@@ -84,23 +87,27 @@ final class ControlGroups {
 
   /** Returns the number after the name that begins a line. */
   static Optional<Long> number(Path file, String name) {
+    String start = name + " ";
     return lines(file).stream()
-        .filter(line -> line.startsWith(name + " "))
+        .filter(line -> line.startsWith(start))
         .findFirst()
         .flatMap(line -> word(line, 1));
   }
 
   /** Empty also for the values that mean "no limit" in v1: -1, and a number of 19 digits. */
   private static Optional<Long> word(String line, int position) {
-    String[] words = line.split(" +", -1);
-    return position < words.length && words[position].matches("[0-9]{1,18}")
+    String[] words = SPACES.split(line, -1);
+    return position < words.length && NUMBER.matcher(words[position]).matches()
         ? Optional.of(Long.parseLong(words[position]))
         : Optional.empty();
   }
 
   private static List<String> lines(Path file) {
     try {
-      return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+      // Each heartbeat asks for the files of both versions, and an exception is expensive.
+      return file.toFile().exists()
+          ? Files.readAllLines(file, StandardCharsets.ISO_8859_1)
+          : List.of();
     } catch (IOException absent) {
       // Another operating system or the other version: the caller has another source.
       return List.of();

@@ -105,14 +105,16 @@ public final class ClusterModule implements Cluster {
     Monitoring.publishMetrics(services, member);
     DaemonThreads.repeat(
         reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
-    DaemonThreads.repeat(reporter, this::startScheduler, 0, 1, TimeUnit.SECONDS);
+    DaemonThreads.repeatUntil(reporter, this::startScheduler, 1_000);
   }
 
   /** The scheduler reads each note once, which can need a majority of servers. */
-  private void startScheduler() {
-    if (services.servers().session().isPresent()) {
+  private boolean startScheduler() {
+    boolean online = services.servers().session().isPresent();
+    if (online) {
       zeppelin.startScheduler();
     }
+    return online;
   }
 
   @Override

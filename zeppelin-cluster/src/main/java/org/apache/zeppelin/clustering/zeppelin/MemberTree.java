@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -121,7 +120,14 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     listing.ifPresent(each -> watches.add(metadata.watch(each)));
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
-    DaemonThreads.repeat(timer, this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    DaemonThreads.repeatUntil(
+        timer,
+        () -> {
+          check();
+          // Only the files of a shared storage need further checks.
+          return loaded && listing.isEmpty();
+        },
+        CHECK_MILLIS);
   }
 
   private void check() {

@@ -4,17 +4,21 @@ package org.apache.zeppelin.clustering.drain;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -32,7 +36,8 @@ public class DrainingTest {
   private final AtomicInteger notesLeft = new AtomicInteger();
   private final AtomicInteger attempts = new AtomicInteger();
   private final AtomicInteger processChecks = new AtomicInteger();
-  private final AtomicInteger looks = new AtomicInteger();
+  private final List<Consumer<Optional<Drain>>> listeners = new ArrayList<>();
+  private volatile boolean ended;
   private volatile Optional<Drain> present = Optional.of(Drain.STAY);
   private volatile CountDownLatch storage = new CountDownLatch(0);
 
@@ -58,20 +63,36 @@ public class DrainingTest {
     return notesLeft.get();
   }
 
+  private void change(Optional<Drain> drain) {
+    present = drain;
+    listeners.forEach(listener -> listener.accept(drain));
+  }
+
   @Before
   public void drain() {
     when(servers.drain())
         .thenAnswer(
             call -> {
-              looks.incrementAndGet();
-              return present;
+              Optional<Drain> read = present;
+              ended = read.isEmpty();
+              return read;
             });
+    doAnswer(call -> listeners.add(call.getArgument(0))).when(servers).addDrainListener(any());
     when(servers.session()).thenReturn(Optional.of("session"));
   }
 
   @After
   public void close() {
     draining.close();
+  }
+
+  @Test
+  public void aLaterDrainIsCheckedRepeatedly() throws Exception {
+    present = Optional.empty();
+    draining.start();
+    Await.until("the first check", () -> ended);
+    change(Optional.of(Drain.STAY));
+    Await.until("further attempts", () -> attempts.get() > 2);
   }
 
   @Test
@@ -93,12 +114,11 @@ public class DrainingTest {
     storage = first;
     draining.start();
     Await.until("the notes are being moved", () -> attempts.get() == 1);
-    present = Optional.empty();
-    int before = looks.get();
-    Await.until("the drain has ended", () -> looks.get() > before + 1);
+    change(Optional.empty());
+    Await.until("the drain has ended", () -> ended);
     storage = new CountDownLatch(1);
     first.countDown();
-    present = Optional.of(Drain.STAY);
+    change(Optional.of(Drain.STAY));
     Await.until("the notes are being moved again", () -> attempts.get() == 2);
     assertEquals(0, processChecks.get());
   }
