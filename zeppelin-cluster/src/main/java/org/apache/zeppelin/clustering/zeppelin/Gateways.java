@@ -53,7 +53,8 @@ import org.apache.zeppelin.socket.NotebookSocket;
 @TouchesZeppelin("pass on what woven code asks")
 final class Gateways implements AutoCloseable {
 
-  private static final long INDEX_COMMIT_MILLIS = 2_000;
+  /** A search commits first. After a crash, the server indexes the changed notes again. */
+  private static final long INDEX_COMMIT_MILLIS = 30_000;
 
   /** Shorter than the usual timeout of a proxy, 60 s. */
   private static final long RESTART_WAIT_MILLIS = 20_000;
@@ -84,7 +85,7 @@ final class Gateways implements AutoCloseable {
           CompletableFuture.delayedExecutor(
               INDEX_COMMIT_MILLIS,
               TimeUnit.MILLISECONDS,
-              DaemonThreads.cached("cluster-index-commit")));
+              DaemonThreads.pool("cluster-index-commit")));
   final OwnNotes own;
 
   final NoteGateway notes;
