@@ -3,7 +3,9 @@ package org.apache.zeppelin.clustering.access;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -67,7 +69,7 @@ public final class PermissionFollower implements AutoCloseable {
               .get(Keys.permission(noteId))
               .map(e -> Permission.of(e.getValue().getPermission())));
       unsaved++;
-      if (!shows) {
+      if (!shows && !isShownWithPath(noteId)) {
         shows = true;
         executor.schedule(this::show, SHOW_MILLIS, TimeUnit.MILLISECONDS);
       }
@@ -78,6 +80,14 @@ public final class PermissionFollower implements AutoCloseable {
     } catch (RuntimeException e) {
       LOGGER.warn("Permissions not copied to Zeppelin's own store note={}", noteId, e);
     }
+  }
+
+  /** A new note gets its path after its permissions, and each change of a path sends the lists. */
+  private boolean isShownWithPath(String noteId) {
+    MetadataView view = metadata.local();
+    long permitted = EntryCommands.version(view.get(Keys.permission(noteId)));
+    return view.get(Keys.draft(noteId)).isPresent()
+        || (permitted > 0 && EntryCommands.version(view.get(Keys.path(noteId))) > permitted);
   }
 
   private void show() {

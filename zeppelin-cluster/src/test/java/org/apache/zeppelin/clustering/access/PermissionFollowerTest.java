@@ -6,6 +6,8 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.ArrayDeque;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -25,6 +28,7 @@ public class PermissionFollowerTest {
 
   private final AppliedLog log = new AppliedLog();
   private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final LocalPermissions local = mock(LocalPermissions.class);
   private MetadataListener listener;
   private int saves;
 
@@ -34,11 +38,7 @@ public class PermissionFollowerTest {
     }
   }
 
-  @Test
-  public void aLargeFileWaitsForSeveralChangesOrTheStop() throws InterruptedException {
-    for (int i = 0; i < NOTES; i++) {
-      log.permit("n" + i);
-    }
+  private PermissionFollower start() throws InterruptedException {
     Watch watch = mock(Watch.class);
     when(watch.start()).thenAnswer(call -> log.metadata().local());
     when(log.metadata().watch(any()))
@@ -56,11 +56,19 @@ public class PermissionFollowerTest {
               return null;
             });
     when(executor.awaitTermination(anyLong(), any())).thenReturn(true);
-    LocalPermissions local = mock(LocalPermissions.class);
     doAnswer(call -> saves++).when(local).save();
     PermissionFollower follower = new PermissionFollower(log.metadata(), local, executor);
     follower.start();
     runTasks();
+    return follower;
+  }
+
+  @Test
+  public void aLargeFileWaitsForSeveralChangesOrTheStop() throws InterruptedException {
+    for (int i = 0; i < NOTES; i++) {
+      log.permit("n" + i);
+    }
+    PermissionFollower follower = start();
     assertEquals(1, saves);
 
     for (int i = 0; i < 12; i++) {
@@ -71,5 +79,22 @@ public class PermissionFollowerTest {
     follower.close();
     runTasks();
     assertEquals(4, saves);
+  }
+
+  private void follow(String noteId) {
+    listener.changed(0, Keys.permission(noteId), Optional.empty(), Optional.empty());
+    runTasks();
+  }
+
+  @Test
+  public void theFirstPermissionsOfANoteSendNoSecondList() throws InterruptedException {
+    start();
+    log.permit("new");
+    log.commit(EntryCommands.found("new", 0, "/new"));
+    follow("new");
+    verify(local, never()).show();
+    log.permit("new");
+    follow("new");
+    verify(local).show();
   }
 }

@@ -23,6 +23,10 @@ public final class NoteListSender {
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteListSender.class);
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** A slow list would take processor time from the answer to the request that has changed it. */
+  private static final long YIELD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private static final int PAUSE_FACTOR = 9;
 
   private final Runnable send;
@@ -49,9 +53,9 @@ public final class NoteListSender {
     this.next = nanos.getAsLong();
   }
 
-  /** Sends the list at once, or after the pause. Does not block. */
+  /** Sends the list in a moment, or after the pause. Does not block. */
   public void changed() {
-    request(0);
+    request(slow ? YIELD_NANOS : 0);
   }
 
   /** True while the calling thread sends the list. */

@@ -105,4 +105,16 @@ public class NoteListSenderTest {
     runAll();
     assertEquals(2, sent);
   }
+
+  @Test
+  public void aSlowListLetsTheAnswerToItsChangeGoFirst() {
+    took = 2 * WORK;
+    sender.changed();
+    runAll();
+    now += 9 * took;
+    long changed = now;
+    sender.changed();
+    runAll();
+    assertEquals(changed + TimeUnit.MILLISECONDS.toNanos(100) + took, now);
+  }
 }
