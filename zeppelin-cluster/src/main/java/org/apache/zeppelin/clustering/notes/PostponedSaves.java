@@ -68,10 +68,16 @@ public final class PostponedSaves {
   public boolean postpones(String noteId) {
     Permit permit = permits.get();
     permits.remove();
-    if (permit == null || !permit.noteId.equals(noteId)) {
-      return false;
-    }
-    Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId, permit.author);
+    return permit != null && permit.noteId.equals(noteId) && postpone(noteId, permit.author);
+  }
+
+  /** Like {@link #postpones}, for a save that needs no {@link #allow}. */
+  public boolean postpone(String noteId) {
+    return postpone(noteId, Optional.empty());
+  }
+
+  private boolean postpone(String noteId, Optional<Consumer<String>> author) {
+    Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId, author);
     end.ifPresent(until -> pages.hold(noteId, until));
     return end.isPresent();
   }

@@ -41,7 +41,7 @@ public final class RequestSaves {
   private static final class Request {
     private final Map<String, Change> changes = new HashMap<>();
 
-    /** The state of each note at the start of its last save. */
+    /** The state of each note at the start of its last save; null if it is not compared. */
     private final Map<String, Object> saved = new HashMap<>();
 
     /** Notes whose last save has not succeeded. */
@@ -49,6 +49,12 @@ public final class RequestSaves {
 
     /** Null if the request names no note. */
     private Requester requester;
+
+    /** The paragraph that the request runs; null if there is none. */
+    private String paragraphId;
+
+    private boolean endsWithSave;
+    private boolean postponed;
   }
 
   /**
@@ -88,6 +94,28 @@ public final class RequestSaves {
     requests.get().requester = new Requester(noteId, change, user, roles);
   }
 
+  /** Declares that Zeppelin changes nothing after its save. Call this after {@code begin}. */
+  public void endsWithSave() {
+    requests.get().endsWithSave = true;
+  }
+
+  /**
+   * Declares that Zeppelin saves the note and then runs the paragraph, which changes the note
+   * again. Call this after {@code begin}, unless the answer to the request confirms only that first
+   * save.
+   */
+  public void runsParagraph(String paragraphId) {
+    requests.get().paragraphId = paragraphId;
+  }
+
+  /** The paragraph of {@link #runsParagraph}, until the first save of its note begins. */
+  public Optional<String> paragraphToRun(String noteId) {
+    return Optional.ofNullable(requests.get())
+        .filter(
+            request -> request.changes.containsKey(noteId) && !request.saved.containsKey(noteId))
+        .map(request -> request.paragraphId);
+  }
+
   /** Empty unless the calling thread handles a request about a note. */
   public Optional<Requester> requester() {
     return Optional.ofNullable(requests.get()).map(request -> request.requester);
@@ -97,7 +125,8 @@ public final class RequestSaves {
   public void saveBegins(String noteId, Supplier<Object> state) {
     Request request = requests.get();
     if (request != null) {
-      request.saved.put(noteId, state.get());
+      boolean compares = !request.endsWithSave && request.paragraphId == null;
+      request.saved.put(noteId, compares ? state.get() : null);
       request.failed.add(noteId);
     }
   }
@@ -107,6 +136,14 @@ public final class RequestSaves {
     Request request = requests.get();
     if (request != null) {
       request.failed.remove(noteId);
+    }
+  }
+
+  /** Call this if a save is left to {@link PostponedSaves}. */
+  public void savePostponed() {
+    Request request = requests.get();
+    if (request != null) {
+      request.postponed = true;
     }
   }
 
@@ -168,14 +205,16 @@ public final class RequestSaves {
   }
 
   private boolean isUnsaved(Request request, String noteId, Change change) throws IOException {
-    boolean runs = change == Change.RUN || change == Change.RESULTS;
+    // After a postponed save, the next owner may have nothing of the run, so the answer must fail.
+    boolean runs = change == Change.RUN || (change == Change.RESULTS && !request.postponed);
     if (!notes.listed(noteId) || (runs && !owners.keeps(noteId))) {
       // The next owner continues a run, and saves its results.
       return false;
     }
     if (request.saved.containsKey(noteId)) {
       return request.failed.contains(noteId)
-          || !request.saved.get(noteId).equals(states.of(noteId));
+          || request.paragraphId != null
+          || (!request.endsWithSave && !request.saved.get(noteId).equals(states.of(noteId)));
     }
     return change == Change.NOTE || change == Change.TYPING || change == Change.RESULTS;
   }

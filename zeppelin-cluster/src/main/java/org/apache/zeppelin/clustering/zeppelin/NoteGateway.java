@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.Requester;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
@@ -87,12 +88,19 @@ final class NoteGateway implements ClusterNotes {
       configures(note, note.getConfig());
     }
     OwnerAction publish = member.cron().saveBegins(note);
-    PostponedSaves postponed = member.postponedSaves();
     Runnable settle = member.delayedSaves().saveBegins(noteId);
     Runnable recorded = member.pageTurns().saveBegins(note);
+    Optional<String> toRun = member.saves().paragraphToRun(noteId);
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
-    // Zeppelin sends a personalised paragraph also to the other pages of its user.
-    BooleanSupplier postpones = () -> !note.isPersonalizedMode() && postponed.postpones(noteId);
+    BooleanSupplier postpones =
+        () -> {
+          boolean later = postpones(member.postponedSaves(), note, toRun);
+          if (later) {
+            recorded.run();
+            member.saves().savePostponed();
+          }
+          return later;
+        };
     boolean written = saving.call(() -> actions().save(note, subject, postpones));
     member.saves().saveSucceeded(noteId);
     if (written) {
@@ -101,6 +109,15 @@ final class NoteGateway implements ClusterNotes {
       member.localNotes().users().written(note);
       publish.run();
     }
+  }
+
+  /** A page repeats a run that the saved note does not record, so its code waits for the save. */
+  private static boolean postpones(PostponedSaves saves, Note note, Optional<String> toRun) {
+    // Zeppelin sends a personalised paragraph also to the other pages of its user.
+    return !note.isPersonalizedMode()
+        && (saves.postpones(note.getId())
+            || (toRun.filter(id -> DisplayOnly.is(note.getParagraph(id))).isPresent()
+                && saves.postpone(note.getId())));
   }
 
   @Override

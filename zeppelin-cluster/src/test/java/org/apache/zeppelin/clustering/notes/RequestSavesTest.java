@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.After;
 import org.junit.Before;
@@ -236,5 +237,50 @@ public class RequestSavesTest {
     request(Change.NOTHING, () -> assertEquals("ann", saves.requester().orElseThrow().user()));
     assertEquals(List.of(NOTE), readNotes);
     assertFalse(saves.requester().isPresent());
+  }
+
+  private void saveWithoutState() {
+    saves.saveBegins(
+        NOTE,
+        () -> {
+          throw new AssertionError("the note was converted for a comparison");
+        });
+    saves.saveSucceeded(NOTE);
+  }
+
+  @Test
+  public void anEditIsNeitherComparedNorSavedAgain() throws IOException {
+    request(
+        Change.NOTE,
+        () -> {
+          saves.endsWithSave();
+          saveWithoutState();
+        });
+    assertEquals(0, attempts);
+  }
+
+  @Test
+  public void aRunFollowsOnlyTheFirstSaveAndCountsAsAChange() throws IOException {
+    request(
+        Change.RUN,
+        () -> {
+          saves.runsParagraph("p");
+          assertEquals(Optional.empty(), saves.paragraphToRun("another"));
+          assertEquals(Optional.of("p"), saves.paragraphToRun(NOTE));
+          saveWithoutState();
+          assertEquals(Optional.empty(), saves.paragraphToRun(NOTE));
+        });
+    assertTrue(delayed.has(NOTE));
+  }
+
+  @Test
+  public void aFormerOwnerDoesNotConfirmARunOfWhichNothingIsSaved() throws IOException {
+    saves.begin(NOTE, Change.RESULTS, "ann", Set::of);
+    saves.runsParagraph("p");
+    saveWithoutState();
+    saves.savePostponed();
+    when(owners.keeps(NOTE)).thenReturn(false);
+    failSaves();
+    assertThrows(IOException.class, () -> saves.complete(errors::add));
   }
 }

@@ -166,4 +166,13 @@ public class NoteRequestsTest {
                         change,
                         NoteRequests.change(call.split(" ")[0], call.split(" ")[1]))));
   }
+
+  @Test
+  public void onlyASynchronousRunOutsideASessionAwaitsItsParagraph() {
+    assertEquals(Optional.of("P"), NoteRequests.awaitedParagraph("POST", "notebook/run/N/P"));
+    for (String path :
+        new String[] {"notebook/job/N/P", "notebook/run/N", "notebook/run/N/P?sessionId=s"}) {
+      assertEquals(path, Optional.empty(), NoteRequests.awaitedParagraph("POST", path));
+    }
+  }
 }

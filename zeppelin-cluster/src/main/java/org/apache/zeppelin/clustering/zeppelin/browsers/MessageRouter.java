@@ -213,15 +213,24 @@ public final class MessageRouter {
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
-      // The script repeats a run that the saved note does not record.
-      if (operation.name().equals("RUN_PARAGRAPH") && !turns.isMarked()) {
-        // All pages then show the text.
-        postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
-      }
+      planSaves(message.head, noteId);
       return Optional.of(admitted);
     } catch (NotPermittedException e) {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
       throw e;
+    }
+  }
+
+  private void planSaves(MessageHead head, String noteId) {
+    if (head.operation().equals("COMMIT_PARAGRAPH")) {
+      saves.endsWithSave();
+    } else if (head.operation().equals("RUN_PARAGRAPH")) {
+      head.data("id").ifPresent(saves::runsParagraph);
+      // The script repeats a run that the saved note does not record.
+      if (!turns.isMarked()) {
+        // All pages then show the text.
+        postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
+      }
     }
   }
 

@@ -212,6 +212,8 @@ public final class RestGateway implements ClusterRest {
     try {
       Change change = NoteRequests.change(call.method(), call.path());
       present.get().begin(noteId.get(), change, call.user(), asker::roles);
+      NoteRequests.awaitedParagraph(call.method(), call.path())
+          .ifPresent(present.get()::runsParagraph);
       if (NoteRequests.stopsRun(call.method(), call.path())) {
         // Zeppelin aborts only paragraphs, and would miss a run between two of them.
         runs.get().cancelPresent(noteId.get());

@@ -243,7 +243,7 @@ public final class PageTurns {
   /**
    * Call this before each save of a note, on any thread.
    *
-   * @return must be run if the save has succeeded
+   * @return must be run if the save has succeeded, or is left to {@link DelayedSaves}
    */
   public Runnable saveBegins(Note note) {
     Turn turn = turns.get();
