@@ -113,7 +113,15 @@ public final class Browser implements AutoCloseable {
 
   /** Sends an operation with the ticket of the user. */
   void say(String op, JsonObject data) {
+    say(op, data, null);
+  }
+
+  /**
+   * @param mark as the script of a page adds it; null for none
+   */
+  void say(String op, JsonObject data, String mark) {
     JsonObject message = new JsonObject();
+    message.addProperty("cluster", mark);
     message.addProperty("op", op);
     message.add("data", data);
     for (String part : new String[] {"principal", "ticket", "roles"}) {
