@@ -417,6 +417,13 @@
       nothing runs. Then another server can become the owner.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.note.move.ms</name>
+    <value>10000</value>
+    <description>How long, in milliseconds, one page must be the only user of a note before the
+      server of that page becomes the owner. This saves the forwarding of its messages. With 0, notes
+      do not follow their pages.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.note.idle.max.bytes</name>
     <value>67108864</value>
     <description>Maximum estimated memory, in bytes, of the unused notes that one server owns.

@@ -82,18 +82,37 @@ public final class NoteClaimer {
    * @throws IOException if the note cannot be read; this server then releases it
    */
   Optional<String> claim(String noteId, Optional<Entry> seen) throws IOException {
+    return claim(noteId, seen, executor);
+  }
+
+  private Optional<String> claim(String noteId, Optional<Entry> seen, Executor recovery)
+      throws IOException {
     while (true) {
       Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
       synchronized (claims.monitor(noteId)) {
         if (!borrowed.containsKey(noteId)) {
-          return claimLocked(noteId, seen);
+          return claimLocked(noteId, seen, recovery);
         }
       }
     }
   }
 
+  /**
+   * Claims an idle note that its owner has just released. Returns after the recovery, which would
+   * otherwise take the caller's next run for one of the former owner.
+   *
+   * @return false if another server or thread was faster, or if the note was removed
+   */
+  public boolean claimReleased(String noteId) throws IOException {
+    List<Runnable> recovery = new ArrayList<>();
+    claim(noteId, Optional.empty(), recovery::add);
+    recovery.forEach(Runnable::run);
+    return !recovery.isEmpty();
+  }
+
   /** Without {@link Metadata#update}, because an attempt can also fail with its session. */
-  private Optional<String> claimLocked(String noteId, Optional<Entry> seen) throws IOException {
+  private Optional<String> claimLocked(String noteId, Optional<Entry> seen, Executor recovery)
+      throws IOException {
     Optional<Entry> entry = seen;
     while (true) {
       // The session of the last attempt may have ended, and every further claim with it would fail.
@@ -108,7 +127,7 @@ public final class NoteClaimer {
       }
       Result result = commitClaim(noteId, session, EntryCommands.version(entry), List.of());
       if (result.getCode() == ResultCode.OK) {
-        taken(noteId, new NoteClaims.Claim(session, result.getIndex()));
+        taken(noteId, new NoteClaims.Claim(session, result.getIndex()), recovery);
         return Optional.empty();
       }
       entry = Optional.ofNullable(result.getCurrent());
@@ -153,7 +172,7 @@ public final class NoteClaimer {
     fence.revokeEnded();
   }
 
-  private void taken(String noteId, NoteClaims.Claim claim) throws IOException {
+  private void taken(String noteId, NoteClaims.Claim claim, Executor recovery) throws IOException {
     boolean read = false;
     claims.beginTaking(noteId);
     try {
@@ -173,7 +192,7 @@ public final class NoteClaimer {
       }
     }
     LOGGER.info("Note claimed note={} version={}", noteId, claim.version());
-    executor.execute(() -> recover(noteId));
+    recovery.execute(() -> recover(noteId));
   }
 
   private void recover(String noteId) {

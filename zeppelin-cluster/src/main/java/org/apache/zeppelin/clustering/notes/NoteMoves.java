@@ -58,6 +58,39 @@ public final class NoteMoves {
         .collect(Collectors.toList());
   }
 
+  /** Decides whether a note is released. */
+  @FunctionalInterface
+  public interface Condition {
+    boolean holds() throws IOException;
+  }
+
+  /**
+   * Saves and releases a note that no request and no run uses. Waits for neither.
+   *
+   * @param wanted must hold before the save, and after it while the note is closed for requests
+   * @return false if this server keeps the note, or does not own it
+   */
+  public boolean giveAwayIf(String noteId, Condition wanted) throws IOException {
+    if (!mayGo(noteId, wanted) || !uses.closeUnused(noteId)) {
+      return false;
+    }
+    try {
+      notes.save(noteId);
+      if (!mayGo(noteId, wanted)) {
+        return false;
+      }
+      releaser.giveAwaySaved(noteId);
+      releaser.forget(noteId);
+      return true;
+    } finally {
+      uses.open(noteId);
+    }
+  }
+
+  private boolean mayGo(String noteId, Condition wanted) throws IOException {
+    return owners.owns(noteId) && notes.idle(noteId) && !notes.hasJustRun(noteId) && wanted.holds();
+  }
+
   /** Releases a note that has been idle for long, unless it is in use again. */
   public void releaseIdle(String noteId) {
     if (!uses.closeUnused(noteId)) {

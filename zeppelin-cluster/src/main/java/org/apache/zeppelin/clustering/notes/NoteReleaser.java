@@ -54,12 +54,19 @@ public final class NoteReleaser {
       }
       synchronized (claims.monitor(noteId)) {
         release(noteId);
-        if (!claims.keeps(noteId)) {
-          notes.forget(noteId);
-        }
+        forget(noteId);
       }
     } catch (IOException | RuntimeException | Error e) {
       LOGGER.warn("Note not saved, this server keeps it note={}", noteId, e);
+    }
+  }
+
+  /** Removes a released note from memory, unless this server has claimed it again. */
+  void forget(String noteId) {
+    synchronized (claims.monitor(noteId)) {
+      if (!claims.keeps(noteId)) {
+        notes.forget(noteId);
+      }
     }
   }
 
@@ -93,6 +100,11 @@ public final class NoteReleaser {
           noteId,
           e);
     }
+    giveAwaySaved(noteId);
+  }
+
+  /** Like {@link #giveAway(String, boolean)}, for a note that the caller has saved. */
+  void giveAwaySaved(String noteId) throws IOException {
     synchronized (claims.monitor(noteId)) {
       Optional<NoteClaims.Claim> claim = writer.end(noteId);
       if (claim.isEmpty() && claims.get(noteId).isPresent()) {

@@ -75,7 +75,7 @@ public final class NoteUses {
    * Prevents new uses until {@link #open}. Returns false, and closes nothing, if the note is in
    * use.
    */
-  synchronized boolean closeUnused(String noteId) {
+  public synchronized boolean closeUnused(String noteId) {
     if (uses.containsKey(noteId)) {
       return false;
     }

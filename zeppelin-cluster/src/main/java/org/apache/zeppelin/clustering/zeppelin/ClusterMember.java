@@ -334,6 +334,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     interpreters.settings().start();
     interpreters.plain().start();
     openNotes.start();
+    openNotes.followPages(new MemberMoves(services, localNotes, delayedSaves, pageTurns));
     delayedSaves.start();
     access.start();
     cron.start();

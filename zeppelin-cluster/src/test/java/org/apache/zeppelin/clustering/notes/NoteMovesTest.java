@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.notes;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
@@ -85,5 +87,22 @@ public class NoteMovesTest {
     doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged", false);
     assertEquals(List.of("damaged"), moves.giveAway(false));
     verify(releaser).giveAway("good", false);
+  }
+
+  @Test
+  public void aNoteStaysWithARequestARecentRunOrAChangeDuringItsSave() throws Exception {
+    when(owners.owns("n")).thenReturn(true);
+    when(notes.idle("n")).thenReturn(true);
+    uses.enter("n");
+    assertFalse(moves.giveAwayIf("n", () -> true));
+    uses.exit("n");
+    when(notes.hasJustRun("n")).thenReturn(true, false);
+    assertFalse(moves.giveAwayIf("n", () -> true));
+    assertFalse(moves.giveAwayIf("n", List.of(true, false).iterator()::next));
+    verify(releaser, never()).giveAwaySaved("n");
+
+    assertTrue(moves.giveAwayIf("n", () -> true));
+    verify(releaser).giveAwaySaved("n");
+    assertTrue(uses.enter("n"));
   }
 }

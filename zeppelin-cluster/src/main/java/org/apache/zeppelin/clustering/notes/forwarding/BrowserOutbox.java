@@ -70,6 +70,10 @@ final class BrowserOutbox {
     sendMore();
   }
 
+  synchronized boolean isDelivered(long number) {
+    return queue.isDelivered(number);
+  }
+
   /** Starts a call for each batch that can be sent at this time. */
   private void sendMore() {
     for (BrowserTexts texts = next(); texts != null; texts = next()) {

@@ -68,6 +68,7 @@ public final class OpenNotes implements AutoCloseable {
   private final NoteUses uses;
   private final UnownedNotes unowned;
   private final NoteMoves moves;
+  private final PageMoves pageMoves;
   private final UserRequests requests;
   private final Reopener reopener;
   private final AbandonedRuns abandoned;
@@ -128,16 +129,6 @@ public final class OpenNotes implements AutoCloseable {
         new VisitEndNotifier(servers, peers, executor, settings.callMillis);
     Views views = new Views(visitEnds::ended);
     OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
-    this.requests =
-        new UserRequests(
-            servers,
-            calls,
-            notes,
-            uses,
-            views,
-            new RestForwarder(calls, peers, settings, release),
-            release,
-            this::requestEnded);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
     // One note at a time: a lost server may have owned hundreds of large notes.
@@ -157,6 +148,29 @@ public final class OpenNotes implements AutoCloseable {
             this::later));
     this.remoteBrowsers =
         new RemoteBrowsers(servers.id(), metadata, peers, browserFactory, executor, settings);
+    this.pageMoves =
+        new PageMoves(
+            servers,
+            peers,
+            moves,
+            claimer,
+            uses,
+            reopener,
+            remoteBrowsers,
+            settings,
+            release,
+            nanoTicker);
+    this.requests =
+        new UserRequests(
+            servers,
+            calls,
+            notes,
+            uses,
+            views,
+            new RestForwarder(calls, peers, settings, release),
+            pageMoves,
+            release,
+            this::requestEnded);
     this.restCalls =
         new RestCalls(servers.id(), restHandler, executor, settings.newWait(), nanoTicker);
     this.rpc = new NoteRpc(servers.id(), new BrowserInbox(views, visitEnds::repeat));
@@ -172,6 +186,7 @@ public final class OpenNotes implements AutoCloseable {
   }
 
   private void requestEnded(String noteId) {
+    pageMoves.reset(noteId);
     cleanup.requestEnded(noteId, this::soon);
   }
 
@@ -186,6 +201,7 @@ public final class OpenNotes implements AutoCloseable {
   /** Starts to follow the log. Call this before this server's session is opened. */
   public void start() {
     owners.addListener(reopener::moved);
+    owners.addListener((noteId, index) -> pageMoves.reset(noteId));
     owners.start();
     watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);
@@ -198,6 +214,11 @@ public final class OpenNotes implements AutoCloseable {
    */
   void cleanUp() {
     cleanup.run();
+  }
+
+  /** Lets notes move to the server of their only page. */
+  public void followPages(MoveHost host) {
+    pageMoves.start(host);
   }
 
   /** Updates the paths of notes in memory after they were moved. Does not block. */
@@ -243,6 +264,7 @@ public final class OpenNotes implements AutoCloseable {
    */
   public void leave() {
     leaving = true;
+    pageMoves.leave();
     moves.leave(settings.handlingMillis, LEAVE_MILLIS);
   }
 
@@ -361,6 +383,7 @@ public final class OpenNotes implements AutoCloseable {
     public BrowserAnswer browserMessage(BrowserMessage message) throws TException {
       String noteId = message.getNoteId();
       enter(noteId);
+      pageMoves.used(noteId, message.getBrowser());
       BrowserCall call =
           new BrowserCall(
               noteId, message.isAboutViewed(), false, message.getUser(), message.getText());
@@ -427,7 +450,11 @@ public final class OpenNotes implements AutoCloseable {
 
     @Override
     public RestAnswer rest(RestCall call) throws TException {
+      if (call.getPath().equals(PageMoves.PATH)) {
+        return pageMoves.answer(call);
+      }
       enter(call.getNoteId());
+      pageMoves.reset(call.getNoteId());
       return restCalls.begin(call, () -> uses.exit(call.getNoteId()));
     }
 

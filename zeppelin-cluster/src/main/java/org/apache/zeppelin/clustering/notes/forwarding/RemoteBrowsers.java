@@ -134,6 +134,16 @@ final class RemoteBrowsers implements MetadataListener {
     return new Seat(factory.open(name, out), out, new SequentialExecutor(executor));
   }
 
+  /** True if the browser shows the note, and no message for it is on its way. */
+  boolean isUpToDate(BrowserRef browser, String noteId) {
+    Seat seat = seats.get(browser);
+    BrowserOutbox outbox = outboxes.get(browser.getSession());
+    return seat != null
+        && outbox != null
+        && seat.remoteBrowser.viewed().filter(noteId::equals).isPresent()
+        && outbox.isDelivered(browser.getNumber());
+  }
+
   /** Call this when the browser has disconnected, or shows a note of another server. */
   void left(BrowserRef browser) {
     Seat seat = seats.remove(browser);

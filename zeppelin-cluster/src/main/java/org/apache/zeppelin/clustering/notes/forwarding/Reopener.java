@@ -78,6 +78,25 @@ final class Reopener implements SessionListener {
     }
   }
 
+  /**
+   * Runs work that may change the owner, and only then opens the note for browsers that still need
+   * that. Does nothing while the note is being opened again.
+   */
+  void whilePaused(String noteId, Runnable work) {
+    synchronized (moving) {
+      if (moving.putIfAbsent(noteId, 0L) != null) {
+        return;
+      }
+    }
+    try {
+      work.run();
+    } finally {
+      if (!ended(noteId, 0)) {
+        start(noteId, RETRY_MILLIS);
+      }
+    }
+  }
+
   private long index(String noteId) {
     synchronized (moving) {
       return moving.get(noteId);

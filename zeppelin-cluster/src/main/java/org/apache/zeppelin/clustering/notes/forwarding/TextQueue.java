@@ -64,6 +64,13 @@ final class TextQueue {
     return text.getText().length() > maxBatchChars;
   }
 
+  /** True if all messages for the browser have arrived at its server. */
+  boolean isDelivered(long number) {
+    return !gap
+        && !busy.contains(number)
+        && waiting.stream().noneMatch(text -> text.getNumber() == number);
+  }
+
   /** Records that a batch was lost after it was taken. */
   void lost() {
     gap = true;

@@ -30,6 +30,7 @@ public final class UserRequests {
   private final NoteUses uses;
   private final Views views;
   private final RestForwarder rest;
+  private final PageMoves moves;
   private final String release;
   private final Consumer<String> ended;
 
@@ -43,6 +44,7 @@ public final class UserRequests {
       NoteUses uses,
       Views views,
       RestForwarder rest,
+      PageMoves moves,
       String release,
       Consumer<String> ended) {
     this.servers = servers;
@@ -51,6 +53,7 @@ public final class UserRequests {
     this.uses = uses;
     this.views = views;
     this.rest = rest;
+    this.moves = moves;
     this.release = release;
     this.ended = ended;
   }
@@ -71,6 +74,7 @@ public final class UserRequests {
       return false;
     }
     String noteId = wanted.get();
+    known.ifPresent(view -> moves.beforeMessage(browser, view, call));
     AtomicReference<BrowserRef> visit = new AtomicReference<>();
     Optional<OwnerCalls.Answer<BrowserAnswer>> answer;
     try {

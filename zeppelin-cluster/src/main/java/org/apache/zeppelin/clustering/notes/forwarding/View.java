@@ -38,6 +38,10 @@ final class View {
     return Optional.ofNullable(noteId);
   }
 
+  synchronized Optional<Visit> present() {
+    return Optional.ofNullable(present);
+  }
+
   synchronized Optional<String> server() {
     return Optional.ofNullable(present).map(Visit::server);
   }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
+import java.util.OptionalLong;
+
 /**
  * A browser's use of one other server. It begins with the first message for that server, and ends
  * when the browser shows a note elsewhere. The other server has one remote browser for each visit.
  * The number of a visit is never used again, so a late message cannot affect a later visit.
- * Immutable, except for the record of received calls.
+ * Immutable, except for the records of received calls and of attempts to move the note.
  */
 final class Visit {
 
@@ -16,6 +18,7 @@ final class Visit {
   private final String noteId;
 
   private final ReceivedCalls received = new ReceivedCalls();
+  private OptionalLong lastMoveMillis = OptionalLong.empty();
 
   /**
    * @param session this server's session; the remote browser is closed when it ends
@@ -53,6 +56,15 @@ final class Visit {
   /** False once the browser shows a note elsewhere, or has disconnected. */
   boolean isUnderWay() {
     return view.isUnderWay(this);
+  }
+
+  /** True at most once in each period. The first period begins with the first call. */
+  synchronized boolean isMoveDue(long nowMillis, long periodMillis) {
+    boolean due = nowMillis - lastMoveMillis.orElse(nowMillis) >= periodMillis;
+    if (due || lastMoveMillis.isEmpty()) {
+      lastMoveMillis = OptionalLong.of(nowMillis);
+    }
+    return due;
   }
 
   boolean isAt(String otherServer, String otherSession) {

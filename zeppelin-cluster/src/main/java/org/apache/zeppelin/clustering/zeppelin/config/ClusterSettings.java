@@ -78,6 +78,7 @@ public final class ClusterSettings {
   private final PlacementSettings placement;
   private final WarmSettings warm;
   private final boolean pageFailover;
+  private final long noteMoveMillis;
   private final IdleSettings idle;
   private final MachineSettings machine;
   private final InterpreterSettings interpreters;
@@ -173,6 +174,10 @@ public final class ClusterSettings {
             Math.max(1, rpcLimits.maxConnections() / WAITING_CALLS_PART),
             reader.number("zeppelin.cluster.note.idle.ms", 300_000, 1_000),
             reader.number("zeppelin.cluster.note.idle.max.bytes", 64 << 20, 0));
+    long moveMillis = reader.number("zeppelin.cluster.note.move.ms", 10_000, 0);
+    // Only the owner has the fields that Zeppelin does not save.
+    this.noteMoveMillis =
+        reader.optional("zeppelin.note.file.exclude.fields").isEmpty() ? moveMillis : 0;
     this.pageFailover = reader.flag("zeppelin.cluster.page.failover", true);
     this.maxNotes = reader.whole("zeppelin.cluster.notes.max", 150_000, 1);
     this.logins =
@@ -371,6 +376,11 @@ public final class ClusterSettings {
 
   public WarmSettings warm() {
     return warm;
+  }
+
+  /** How long a page is the only user of a note before the note moves to it; 0 for never. */
+  public long noteMoveMillis() {
+    return noteMoveMillis;
   }
 
   /** Whether a script in Zeppelin's pages looks after their connection. */

@@ -5,6 +5,7 @@ import com.google.gson.ExclusionStrategy;
 import com.google.gson.FieldAttributes;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
 import java.util.ArrayList;
@@ -57,6 +58,14 @@ public final class NoteState {
       // Another thread has changed a map of the note. This state is equal to no other.
       return new Object();
     }
+  }
+
+  /** Zeppelin's own method needs the id of an interpreter group. */
+  static boolean hasAngularVariables(Note note) {
+    JsonObject groups = GSON.toJsonTree(note).getAsJsonObject().getAsJsonObject("angularObjects");
+    return groups != null
+        && groups.entrySet().stream()
+            .anyMatch(group -> group.getValue().getAsJsonArray().size() > 0);
   }
 
   private static final class Ignored implements ExclusionStrategy {

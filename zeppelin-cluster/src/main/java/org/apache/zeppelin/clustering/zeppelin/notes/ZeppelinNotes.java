@@ -37,6 +37,9 @@ public final class ZeppelinNotes implements LocalNotes {
   /** The maps and other objects of a note or a paragraph. */
   private static final long OBJECT_BYTES = 3_000;
 
+  /** A user waits while a note moves to the server of the page. */
+  private static final long PORTABLE_BYTES = 4 << 20;
+
   private final NoteManager notes;
   private final NotebookRepo storage;
 
@@ -254,6 +257,22 @@ public final class ZeppelinNotes implements LocalNotes {
       logUnread(noteId, e);
       return false;
     }
+  }
+
+  /** True if one page shows the note, and would not notice another owner. */
+  public boolean isPortable(String noteId) throws IOException {
+    return browsers.watching(noteId) == 1
+        && inMemory(noteId).filter(ZeppelinNotes::isPortable).isPresent();
+  }
+
+  /** docs/design/notes.md has the reasons. */
+  static boolean isPortable(Note note) {
+    return bytes(note) <= PORTABLE_BYTES
+        && !note.isPersonalizedMode()
+        && Objects.toString(note.getConfig().get("cron"), "").isBlank()
+        && !NoteState.hasAngularVariables(note)
+        && IntStream.range(0, note.getParagraphCount())
+            .allMatch(i -> note.getParagraph(i).getAllApplicationStates().isEmpty());
   }
 
   private void logUnread(String noteId, IOException reason) {

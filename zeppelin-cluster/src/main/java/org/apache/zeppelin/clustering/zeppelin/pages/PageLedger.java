@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  *
  * <p>The number of each page's last change is saved in the note, together with that change. A page
  * gets it when it begins a round, and repeats only later changes. Rounds are only in memory: a new
- * owner accepts no change until the page has got the number from it.
+ * owner accepts no change until the page has got the number from it. Only an owner that has saved
+ * all changes may pass its rounds on.
  *
  * <p>Thread-safe. Has no clock.
  */
@@ -79,8 +80,21 @@ final class PageLedger {
 
   /** What the note saves. */
   synchronized String text() {
-    return numbers.entrySet().stream()
-        .skip(Math.max(0, numbers.size() - SAVED_PAGES))
+    return newest(numbers, SAVED_PAGES);
+  }
+
+  synchronized String rounds() {
+    return newest(rounds, OPEN_PAGES);
+  }
+
+  /** Continues the {@link #rounds()} of the former owner. */
+  synchronized void continueRounds(String text) {
+    ENTRY.matcher(text).results().forEach(e -> open(e.group(1), Long.parseLong(e.group(2))));
+  }
+
+  private static String newest(Map<String, Long> map, int pages) {
+    return map.entrySet().stream()
+        .skip(Math.max(0, map.size() - pages))
         .map(entry -> entry.getKey() + ":" + entry.getValue())
         .collect(Collectors.joining(" "));
   }

@@ -148,6 +148,20 @@ public final class PageTurns {
         || !end(Outcome.AGAIN, "The server has no connection to the cluster");
   }
 
+  /** The open rounds of a note, for a next owner that gets all its changes. */
+  public String rounds(String noteId) throws IOException {
+    return notes.inMemory(noteId).map(desks::get).map(desk -> desk.ledger.rounds()).orElse("");
+  }
+
+  /** Lets pages continue the {@link #rounds} of the former owner, without opening the note. */
+  public void continueRounds(String noteId, String rounds) throws IOException {
+    if (!rounds.isEmpty()) {
+      notes
+          .inMemory(noteId)
+          .ifPresent(note -> desks.computeIfAbsent(note, Desk::new).ledger.continueRounds(rounds));
+    }
+  }
+
   public boolean isMarked() {
     return turns.get() != null;
   }

@@ -22,7 +22,15 @@ public class BrowserForwarderTest {
   private final LocalBrowser browser = mock(LocalBrowser.class);
   private final UserRequests forwarder =
       new UserRequests(
-          mock(Servers.class), owners, null, new NoteUses(() -> 0), views, null, "release", null);
+          mock(Servers.class),
+          owners,
+          null,
+          new NoteUses(() -> 0),
+          views,
+          null,
+          mock(PageMoves.class),
+          "release",
+          null);
 
   private void fail(boolean opensNote) {
     BrowserCall call = new BrowserCall("note", false, opensNote, "ann", "text");

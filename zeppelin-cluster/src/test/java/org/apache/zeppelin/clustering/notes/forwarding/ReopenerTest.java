@@ -218,4 +218,17 @@ public class ReopenerTest {
     verify(local, never()).reopen(any());
     assertTrue(later.isEmpty());
   }
+
+  @Test
+  public void aChangeOfTheOwnerDuringAPauseIsHandledAfterIt() {
+    reopener.whilePaused("note", () -> {});
+    reopener.whilePaused(
+        "note",
+        () -> {
+          reopener.moved("note", ++index);
+          assertTrue(now.isEmpty());
+        });
+    runAll();
+    verify(browser).reopen("note");
+  }
 }

@@ -143,4 +143,18 @@ public class TextQueueTest {
       assertFalse(queue.takeGap());
     }
   }
+
+  @Test
+  public void aMessageIsDeliveredWhenItsBatchIsDone() {
+    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
+    queue.add(text(1, 4));
+    assertFalse(queue.isDelivered(1));
+    assertTrue(queue.isDelivered(2));
+    List<BrowserText> batch = queue.takeBatch();
+    assertFalse(queue.isDelivered(1));
+    queue.done(batch);
+    assertTrue(queue.isDelivered(1));
+    queue.lost();
+    assertFalse(queue.isDelivered(1));
+  }
 }

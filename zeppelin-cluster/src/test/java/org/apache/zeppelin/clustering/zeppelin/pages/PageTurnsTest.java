@@ -269,4 +269,19 @@ public class PageTurnsTest {
     assertFalse(turns.failed("no majority"));
     assertEquals(List.of(), receipts);
   }
+
+  @Test
+  public void theNextOwnerContinuesOnlyTheLastRound() throws IOException {
+    open(2);
+    type("change page 2 3");
+    saves.flush(ID);
+    String rounds = turns.rounds(ID);
+    changeOwner();
+    turns.continueRounds(ID, rounds);
+
+    assertFalse(admit("PATCH_PARAGRAPH", "change page 1 4"));
+    assertFalse(admit("PATCH_PARAGRAPH", "change page 2 3"));
+    type("change page 2 4");
+    assertEquals(List.of("done"), told("outcome"));
+  }
 }
