@@ -73,6 +73,9 @@ final class EditClients {
       Runner runner = new Runner(source, "r" + note, new Random(seed * 79 + note));
       work.repeat("edited-runs-" + note, PAUSE_MILLIS, runner::step);
     }
+    // Without a colleague and without runs, this note follows its user from server to server.
+    NoteSource moving = new NewNotes(folders, folders.make("edited-" + seed + "-0"), 1, notes::add);
+    work.repeat("edits-0", PAUSE_MILLIS, new User(moving, "u0.0", new Random(seed * 77))::step);
   }
 
   /** Adds users who edit notes that existed before the first start of the servers. */

@@ -186,6 +186,8 @@ final class TestServers {
             // Frequent snapshots, so that faults occur during some of them. With many notes,
             // each takes seconds.
             "zeppelin.cluster.snapshot.threshold=" + Math.max(400, options.notes / 10),
+            // Users change their servers after a few seconds.
+            "zeppelin.cluster.note.move.ms=500",
             "zeppelin.cluster.note.idle.ms=20000")) {
       command.addAll(List.of("--set", setting));
     }

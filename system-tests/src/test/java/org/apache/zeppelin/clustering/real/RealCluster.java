@@ -36,11 +36,13 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /**
    * Settings of all test servers, from {@code -Dcluster.settings=NAME=VALUE,...}. Those of a test
-   * have precedence. Tests count processes, so none is warmed. Benchmarks do not set the property.
+   * have precedence. Tests count processes, so none is warmed. They choose the owners of notes, so
+   * none moves to its page. Benchmarks do not set the property.
    */
   private static final String SETTINGS =
       System.getProperties().containsKey("cluster.settings")
-          ? "zeppelin.cluster.warm=false," + System.getProperty("cluster.settings")
+          ? "zeppelin.cluster.warm=false,zeppelin.cluster.note.move.ms=0,"
+              + System.getProperty("cluster.settings")
           : "";
 
   /**

@@ -27,6 +27,7 @@ final class Sequences implements AutoCloseable {
           // lost some of them, and the others displace the present notes from its cache.
           "zeppelin.jobmanager.enable=false",
           "zeppelin.cluster.note.idle.ms=1000",
+          "zeppelin.cluster.note.move.ms=1",
           // The results must not depend on the size and the load of this host.
           "zeppelin.cluster.placement.threshold.together=1",
           "zeppelin.cluster.warm.memory.fraction=1",

@@ -16,6 +16,8 @@ final class Stage implements AutoCloseable {
       List.of(
           "zeppelin.notebook.cron.enable=true",
           "zeppelin.jobmanager.enable=true",
+          // Browsers of all servers must reach one owner.
+          "zeppelin.cluster.note.move.ms=0",
           "zeppelin.cluster.warm=true");
 
   private final RealCluster cluster;
