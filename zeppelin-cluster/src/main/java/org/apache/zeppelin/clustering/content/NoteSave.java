@@ -92,6 +92,11 @@ public final class NoteSave {
     return replicas == null || replicas.suffice(stored) ? Step.COMMIT : Step.SEND;
   }
 
+  /** True for the fold of a note without an owner: all its attempts send the same segment. */
+  public boolean reusesSegment() {
+    return claim == 0;
+  }
+
   /** Version of the replicas. Read it before you ask a server to store the segment. */
   public long replicasVersion() {
     return replicas.version();

@@ -64,7 +64,7 @@ final class SegmentReplication implements AutoCloseable {
   /**
    * Returns when enough replicas have the segment on disk. The others still get it if they can. If
    * this fails, no pointer names the segment, and this server deletes it. Otherwise, repeated saves
-   * would fill its disk.
+   * would fill its disk. A segment that another attempt can commit stays.
    *
    * @throws IOException if too few can store it in time; the message names each server and its
    *     reason
@@ -113,7 +113,7 @@ final class SegmentReplication implements AutoCloseable {
     } finally {
       unsent.set(null);
       segments.values().forEach(transfer::withdraw);
-      if (save.step() == NoteSave.Step.SEND) {
+      if (save.step() == NoteSave.Step.SEND && !save.reusesSegment()) {
         // If this server is still writing the segment, that thread deletes it.
         failed.set(true);
         start(self, answers, () -> delete(segments));

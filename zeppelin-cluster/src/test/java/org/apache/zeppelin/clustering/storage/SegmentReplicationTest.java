@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.junit.After;
 import org.junit.Before;
@@ -62,10 +63,14 @@ public class SegmentReplicationTest {
   }
 
   private static NoteSave save(NewSegment segment) {
+    return save(segment, 1);
+  }
+
+  private static NoteSave save(NewSegment segment, long claim) {
     StoreEntry store = new StoreEntry("id", List.of("a", "b", "c"));
     Entry entry = new Entry(Keys.NOTE_STORE, EntryValue.store(store), 1, 1, 0);
     ContentEntry content = new ContentEntry(Pointers.to(segment.ref()));
-    return new NoteSave(NOTE, 1, 0, content, new Replicas(entry));
+    return new NoteSave(NOTE, claim, 0, content, new Replicas(entry));
   }
 
   private void diskOfTheOwnerIsFull() throws IOException {
@@ -156,6 +161,31 @@ public class SegmentReplicationTest {
     assertThrows(IOException.class, () -> replication.send(save(segment), NOTE, segment));
     assertEquals("both servers were asked", 0, written.getCount());
     awaitSegments(0);
+  }
+
+  /** An earlier or later attempt counts this disk for the same segment. */
+  @Test(timeout = 60_000)
+  public void aFailedFoldOfTheLeaderKeepsItsSegment() throws Exception {
+    NewSegment base = segment(1 << 20);
+    byte[] text = base.text().bytes().clone();
+    text[0]++;
+    NewSegment fold = NewSegment.of(NOTE, new SegmentId(2, 1), base.text(), text).orElseThrow();
+    servers.joins("b");
+    servers.has("b", base.ref(), base.content());
+    servers.isOffline("c");
+    SegmentStore store = servers.store();
+    doAnswer(
+            call -> {
+              awaitEnd();
+              return store;
+            })
+        .when(servers.disk())
+        .store();
+
+    assertThrows(IOException.class, () -> replication.send(save(fold, 0), NOTE, fold));
+    end.countDown();
+    // The write ends with fetching the base.
+    awaitSegments(2);
   }
 
   private void awaitSegments(int count) {
