@@ -169,10 +169,14 @@ public final class SegmentStore {
 
   /** True if the segment is on disk. Its content is not checked. */
   public boolean has(String noteId, SegmentRef segment) {
-    Path file = file(noteId, segment.id());
     synchronized (locks.of(noteId)) {
-      return file.toFile().length() == segment.length();
+      return exists(noteId, segment);
     }
+  }
+
+  /** As {@link #has}, but waits for no fsync. The name may not be on disk yet. */
+  boolean exists(String noteId, SegmentRef segment) {
+    return file(noteId, segment.id()).toFile().length() == segment.length();
   }
 
   /**

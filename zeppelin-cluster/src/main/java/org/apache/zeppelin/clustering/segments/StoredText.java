@@ -84,7 +84,8 @@ public final class StoredText {
 
   /** Returns whether the files of all segments exist. Reads none. False for {@link #NONE}. */
   public boolean isIn(SegmentStore store, String noteId) {
-    return !segments.isEmpty() && segments.stream().allMatch(each -> store.has(noteId, each.ref()));
+    return !segments.isEmpty()
+        && segments.stream().allMatch(each -> store.exists(noteId, each.ref()));
   }
 
   ChunkedText text() {

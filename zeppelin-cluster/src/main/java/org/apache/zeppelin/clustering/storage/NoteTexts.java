@@ -138,7 +138,7 @@ final class NoteTexts {
   private Optional<ContentEntry> patched(String noteId, CommittedNote last, byte[] text)
       throws IOException {
     // If all disks have lost the base, only the save of a segment notices that.
-    if (!last.text().isIn(disk.store(), noteId)) {
+    if (!disk.isOpen() || !last.text().isIn(disk.store(), noteId)) {
       return Optional.empty();
     }
     ContentEntry pointer = Pointers.segments(last.pointer());

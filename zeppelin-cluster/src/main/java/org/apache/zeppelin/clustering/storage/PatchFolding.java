@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -78,7 +78,7 @@ final class PatchFolding implements Runnable {
       long claim = view.version(Keys.note(noteId));
       boolean due =
           claim == 0
-              ? metadata.status().leading()
+              ? metadata.status().leading() && (patched.size() > MAX_NOTES / 2 || allOnline())
               : claims.getOrDefault(noteId, 0L) == claim && length(view, noteId) > LONG_BYTES;
       if (due && !fold(noteId, claim)) {
         // The cause usually holds for all notes. If not, the others come first in the next run.
@@ -87,6 +87,17 @@ final class PatchFolding implements Runnable {
         return;
       }
     }
+  }
+
+  /**
+   * A server that stops releases its notes, and then receives log entries, but no segments. After a
+   * fold, its disk would lack these notes for an export or a recovery.
+   */
+  private boolean allOnline() {
+    MetadataView view = metadata.local();
+    Set<String> missing = new Replicas(view.get(Keys.NOTE_STORE).orElseThrow()).servers();
+    view.sessions().forEach(session -> missing.remove(session.getOwner()));
+    return missing.isEmpty();
   }
 
   private static boolean hasEnded(MetadataView view, String noteId, long claim) {
@@ -99,13 +110,17 @@ final class PatchFolding implements Runnable {
           noteId,
           this,
           () -> {
+            if (metadata.local().version(Keys.note(noteId)) != claim) {
+              // The refusal would make NoteCommitter forget a save in transit under the new claim.
+              return;
+            }
             CommittedNote last = texts.last(noteId, false);
             if (last.hasPatch()) {
               texts.fold(noteId, claim, last);
             }
           });
       return true;
-    } catch (IOException | MetadataException e) {
+    } catch (IOException | RuntimeException e) {
       LOG.debug("Patch not folded note={}", noteId, e);
       if (claim != 0) {
         // Each attempt of an owner leaves another segment behind, so wait for its next save.

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
@@ -277,5 +278,24 @@ public class SegmentStoreTest {
       assertThrows(IllegalArgumentException.class, () -> store.write(id, segment.ref()));
       assertThrows(IllegalArgumentException.class, () -> store.delete(id, segment.ref().id()));
     }
+  }
+
+  @Test(timeout = 60_000)
+  public void theCheckBeforeAPatchWaitsForNoFsync() throws IOException {
+    SegmentStore[] store = new SegmentStore[1];
+    List<Boolean> found = new ArrayList<>();
+    DurableFiles disk =
+        new DurableFiles() {
+          @Override
+          public void flushNames(Path directory) {
+            if (directory.equals(file.getParent())) {
+              found.add(
+                  CompletableFuture.supplyAsync(() -> segment.text().isIn(store[0], NOTE)).join());
+            }
+          }
+        };
+    store[0] = new SegmentStore(notes, 0, disk);
+    store[0].write(NOTE, segment);
+    assertEquals(List.of(true), found);
   }
 }

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.util.List;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Server a saves and folds notes. It is the only replica, and has no session at first. */
+public class PatchFoldingTest {
+  private static final String NOTE = "n";
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final AppliedLog log = new AppliedLog();
+  private final Metadata metadata = log.metadata();
+  private final MetadataStatus status = mock(MetadataStatus.class);
+  private SegmentServers servers;
+  private SegmentReplication replication;
+  private NoteTexts texts;
+  private PatchFolding folding;
+
+  @Before
+  public void start() throws IOException {
+    servers = new SegmentServers(folder.newFolder());
+    when(servers.disk().isOpen()).thenReturn(true);
+    when(metadata.status()).thenReturn(status);
+    when(status.leading()).thenReturn(true);
+    replication = new SegmentReplication("a", servers.disk(), servers.transfer(), System::nanoTime);
+    NoteTextCache recent = new NoteTextCache(1 << 20);
+    NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
+    texts = new NoteTexts(metadata, servers.disk(), servers.transfer(), committer, recent);
+    folding = new PatchFolding(metadata, texts, new SaveCoalescer());
+    log.commit(Commands.raise(5, "former"));
+    log.useOwnStorage();
+    log.claim(NOTE);
+    save("first");
+  }
+
+  @After
+  public void stop() {
+    replication.close();
+  }
+
+  private ContentEntry pointer() {
+    return metadata.local().get(Keys.content(NOTE)).orElseThrow().getValue().getContent();
+  }
+
+  private void save(String text) throws IOException {
+    long claim = metadata.local().version(Keys.note(NOTE));
+    texts.save(NOTE, claim, List.of(), text.getBytes(UTF_8), folding.admits(NOTE, claim));
+    assertEquals(text, new String(texts.read(NOTE), UTF_8));
+  }
+
+  private void upgradeAndPatch() throws IOException {
+    log.commit(Commands.raise(Format.PATCHES, "present"));
+    save("patched");
+    assertTrue(pointer().isSetPatch());
+  }
+
+  /** Gives the note's pointer to open notes of another server. */
+  private void others(int count) {
+    for (int i = 0; i < count; i++) {
+      log.claim("other" + i);
+      log.put(Keys.content("other" + i), EntryValue.content(pointer()));
+    }
+  }
+
+  private void assertFolds() throws IOException {
+    folding.run();
+    assertFalse(pointer().isSetPatch());
+    texts.forget(NOTE);
+    assertEquals("patched", new String(texts.read(NOTE), UTF_8));
+  }
+
+  @Test
+  public void noPatchIsWrittenUntilAllServersSupportIt() throws IOException {
+    save("second");
+    assertFalse(pointer().isSetPatch());
+    upgradeAndPatch();
+  }
+
+  @Test
+  public void atTheLimitOnlyNotesWithAPatchGetAnother() throws IOException {
+    upgradeAndPatch();
+    others(PatchFolding.MAX_NOTES - 1);
+    folding.run();
+    assertTrue(folding.admits(NOTE, 1));
+    assertFalse(folding.admits("further", 1));
+    log.save("other0");
+    folding.run();
+    assertTrue(folding.admits("further", 1));
+  }
+
+  @Test
+  public void theLeaderWaitsForAReplicaThatStops() throws IOException {
+    upgradeAndPatch();
+    log.remove(Keys.note(NOTE));
+    folding.run();
+    assertTrue(pointer().isSetPatch());
+    log.commit(Commands.open("session", "a"));
+    assertFolds();
+  }
+
+  @Test
+  public void withManyPatchesTheLeaderWaitsForNoReplica() throws IOException {
+    upgradeAndPatch();
+    log.remove(Keys.note(NOTE));
+    others(PatchFolding.MAX_NOTES / 2);
+    assertFolds();
+  }
+
+  @Test
+  public void aNoteThatIsOpenedDuringTheRunIsLeftToItsOwner() throws IOException {
+    upgradeAndPatch();
+    log.remove(Keys.note(NOTE));
+    log.commit(Commands.open("session", "a"));
+    when(status.leading())
+        .thenAnswer(
+            call -> {
+              log.claim(NOTE);
+              return true;
+            });
+    folding.run();
+    assertEquals("the last request", metadata.local().version("note/n"), metadata.local().index());
+  }
+
+  @Test
+  public void anInvalidNoteDelaysTheOthersByOneRun() throws IOException {
+    upgradeAndPatch();
+    log.commit(Commands.open("session", "a"));
+    log.put(Keys.content(".invalid"), EntryValue.content(pointer()));
+    log.remove(Keys.note(NOTE));
+    folding.run();
+    assertFolds();
+  }
+
+  @Test
+  public void anOwnerWhoseDiskIsNotOpenSavesOnTheOthers() throws Exception {
+    upgradeAndPatch();
+    log.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("id", List.of("a", "b", "c"))));
+    servers.joins("b");
+    servers.joins("c");
+    when(servers.disk().isOpen()).thenReturn(false);
+    doThrow(new IOException("not ready")).when(servers.disk()).store();
+    save("elsewhere");
+    assertFalse(pointer().isSetPatch());
+  }
+}
