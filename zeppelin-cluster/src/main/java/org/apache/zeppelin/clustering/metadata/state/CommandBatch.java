@@ -21,6 +21,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
  */
 final class CommandBatch {
 
+  /** The time of a leader with a wrong clock must not stay in a note. */
+  private static final long MAX_AHEAD_MILLIS = 1_000;
+
   private final EntryTable entriesBefore;
   private final long term;
   private final long index;
@@ -142,13 +145,22 @@ final class CommandBatch {
     }
     Entry before = entries.get(key);
     long epoch = before == null ? index : before.getEpoch();
-    Entry after = new Entry(key, value.deepCopy(), index, epoch, timeMillis);
+    Entry after = new Entry(key, value.deepCopy(), index, epoch, modifiedMillis(before));
     if (session != null) {
       after.setSession(session);
     }
     entries = entries.put(after);
     changes.add(StateChange.entry(index, before, after));
     return null;
+  }
+
+  /** Copies of a note identify its text by this time, and two patches can share a millisecond. */
+  private long modifiedMillis(Entry before) {
+    if (before == null || !before.getValue().isSetContent() || format.number() < Format.PATCHES) {
+      return timeMillis;
+    }
+    long next = Math.max(timeMillis, before.getModifiedMillis() + 1);
+    return next - timeMillis <= MAX_AHEAD_MILLIS ? next : timeMillis;
   }
 
   void delete(String key) {

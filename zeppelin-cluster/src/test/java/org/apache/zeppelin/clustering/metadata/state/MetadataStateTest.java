@@ -18,19 +18,25 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.RecordingListener;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
+import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.junit.Test;
 
 public class MetadataStateTest {
@@ -354,5 +360,28 @@ public class MetadataStateTest {
             "note/new - -> y",
             "skipped"),
         heard.heard());
+  }
+
+  /** Saves a note at these times of the leader, and returns the times of its pointer. */
+  private static List<Long> timesOfSaves(int format, long... leaderMillis) {
+    ContentEntry pointer = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    Command save = Command.put(new PutCommand("content/n", EntryValue.content(pointer)));
+    Log raised = new Log();
+    raised.commit(Commands.raise(format, "test"));
+    MetadataState state = raised.state;
+    List<Long> times = new ArrayList<>();
+    for (long millis : leaderMillis) {
+      long index = state.index() + 1;
+      Request request = new Request(new RequestId("owner", index, index), List.of(save));
+      state = state.apply(new LogRecord(request, millis), 1, index).state();
+      times.add(state.get("content/n").orElseThrow().getModifiedMillis());
+    }
+    return times;
+  }
+
+  @Test
+  public void savesWithinOneMillisecondGetDifferentTimes() {
+    assertEquals(List.of(5L, 6L, 7L, 9_000L, 20L), timesOfSaves(7, 5, 5, 5, 9_000, 20));
+    assertEquals("as in earlier releases", List.of(5L, 5L), timesOfSaves(5, 5, 5));
   }
 }
