@@ -84,7 +84,7 @@ final class Storage {
     }
   }
 
-  /** Waits until the server saves a note, so that a kill can interrupt that. */
+  /** Waits until the server writes a segment, so that a kill can interrupt that. */
   void awaitSave(int server) throws InterruptedException {
     new Segments(servers.raftDir(server)).awaitWrite();
   }

@@ -218,7 +218,8 @@ public class BackupIT {
         cluster.paragraph(1, id, "%sample echo " + revision + name);
         ask(cluster, "CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", revision), HISTORY);
       }
-      cluster.paragraph(1, id, "%sample echo last");
+      // Only a change above 16 KiB has a segment that can be lost. The others are patches.
+      cluster.paragraph(1, id, "%sample echo last" + " x".repeat(name.equals("lost") ? 9_000 : 0));
     }
     cluster.delete(1, "/interpreter/setting/md");
     assertEquals(

@@ -67,7 +67,7 @@ final class NoteBackups {
    * @param edit an edit between the two
    */
   void assertWritesOnlyChanges(RealCluster admin, String edited, Step edit) throws Exception {
-    // A server saves a note when it releases it.
+    // A server saves a note when it releases it. With a server offline, the leader folds no patch.
     admin.await(
         "no note is open",
         () -> admin.get(1, "/cluster/notes").getAsJsonArray(),

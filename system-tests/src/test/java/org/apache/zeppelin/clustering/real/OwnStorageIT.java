@@ -142,6 +142,9 @@ public class OwnStorageIT {
       editSoon(2, note);
       editSoon(3, other);
     }
+    // Above 16 KiB, so that the server also misses a segment.
+    String large = "%sample echo" + " x".repeat(9_000);
+    acknowledged.get(note).put(cluster.paragraph(2, note, large), large);
     cluster.script("start", "1");
     cluster.awaitOnline(SERVERS);
     cluster.await(

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,13 +120,13 @@ public class OwnerCrashIT {
       note.take(step);
     }
     JsonObject before = content(1, note.noteId);
-    Set<String> files = typing ? files(note.noteId) : Set.of();
+    Set<String> saves = typing ? saves(note.noteId) : Set.of();
     note.take(last);
     String noteId = last.makesNote() ? idOf("/made " + note.noteId) : note.noteId;
     if (typing) {
-      // The other operations follow, so the commit of this file precedes the crash.
+      // The other operations follow, so the commit of this save precedes the crash.
       cluster.await(
-          "a save after " + last.operation, () -> files(noteId), all -> !files.containsAll(all));
+          "a save after " + last.operation, () -> saves(noteId), all -> !saves.containsAll(all));
     }
     JsonObject after = content(1, noteId);
     assertNotEquals(last.operation + " has changed nothing", before, after);
@@ -175,11 +176,24 @@ public class OwnerCrashIT {
     throw new AssertionError("There is no note " + path);
   }
 
-  /** The stored files of the note with their times. Unlike a backup, this causes no save. */
-  private static Set<String> files(String noteId) {
+  /**
+   * The positions of the note's pointers in the log, or its shared files with their times. Unlike a
+   * backup, this causes no save.
+   */
+  private static Set<String> saves(String noteId) throws IOException {
     Set<String> found = new HashSet<>();
-    addFiles(dir.resolve(RealCluster.hasOwnStorageByDefault() ? "n1" : "notebook").toFile(), found);
-    found.removeIf(file -> !file.contains(noteId) || file.contains("notebook-copy"));
+    if (RealCluster.hasOwnStorageByDefault()) {
+      Pattern key = Pattern.compile("content/" + noteId);
+      for (Path file : Secrets.filesIn(dir.resolve("n1/raft/raft"))) {
+        if (file.getFileName().toString().startsWith("log_")) {
+          String log = Files.readString(file, StandardCharsets.ISO_8859_1);
+          key.matcher(log).results().forEach(save -> found.add(String.valueOf(save.start())));
+        }
+      }
+    } else {
+      addFiles(dir.resolve("notebook").toFile(), found);
+      found.removeIf(file -> !file.contains(noteId));
+    }
     return found;
   }
 

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -87,6 +88,10 @@ public class OwnStorageTest {
   }
 
   private OwnStorage storage(int server, long freeMinBytes) {
+    return storage(server, freeMinBytes, Optional.empty());
+  }
+
+  private OwnStorage storage(int server, long freeMinBytes, Optional<Path> plainCopy) {
     TestNode node = nodes.get(server);
     OwnStorage storage =
         new OwnStorage(
@@ -98,7 +103,7 @@ public class OwnStorageTest {
                 freeMinBytes,
                 CALL_MILLIS,
                 8,
-                Optional.empty(),
+                plainCopy,
                 Optional.empty(),
                 Optional.empty(),
                 FileNames.PORTABLE));
@@ -250,6 +255,7 @@ public class OwnStorageTest {
     save(0, former, "first");
     long next = claim(1);
     assertThrows(IOException.class, () -> save(0, former, "late"));
+    assertThrows(IOException.class, () -> save(0, former, text(1)));
     assertThrows(IOException.class, () -> save(0, former, "first"));
     save(1, next, "second");
     assertThrows(IOException.class, () -> save(0, former, "first"));
@@ -336,13 +342,37 @@ public class OwnStorageTest {
         .getContent();
   }
 
+  /** A save can end before its owner has the segment. The next one then writes no patch. */
+  private void patch(long claim, String text) throws Exception {
+    String base = Pointers.target(pointer().getNote()).id().toString();
+    TestNodes.await("the owner has the segment", () -> segments(0).contains(base));
+    save(0, claim, text);
+    assertTrue(pointer().isSetPatch());
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void thePlainCopyHasThePatch() throws Exception {
+    Path copy = folder.newFolder().toPath();
+    storages.get(2).close();
+    storages.set(2, storage(2, 0, Optional.of(copy)));
+    storages.get(2).start();
+    long claim = claim(0);
+    save(0, claim, "first");
+    patch(claim, "second");
+    TestNodes.await("the copy has begun", () -> Files.exists(copy.resolve(".copy-of")));
+    nodes.get(2).metadata.latest();
+    storages.remove(2).close();
+    assertEquals("second", Files.readString(copy.resolve("team/plan_" + NOTE + ".zpln")));
+  }
+
   @Test
   public void aSmallChangeIsOnlyInTheLogUntilItGrowsOrTheNoteIsReleased() throws Exception {
     long claim = claim(0);
     save(0, claim, text(1));
     SegmentPointer base = pointer().getNote();
     for (int edit = 0; edit < 50; edit++) {
-      save(0, claim, edit + text(1) + edit);
+      patch(claim, edit + text(1) + edit);
     }
     assertEquals(base, pointer().getNote());
     assertEquals(1, segments(0).size());
@@ -354,8 +384,7 @@ public class OwnStorageTest {
     TestNodes.await("the owner folds the patch", () -> !pointer().isSetPatch());
     assertEquals(grown, read(0));
 
-    save(0, claim, grown + "edit");
-    assertTrue(pointer().isSetPatch());
+    patch(claim, grown + "edit");
     Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
     TestNodes.await("the leader folds the patch", () -> !pointer().isSetPatch());
     assertThrows(IOException.class, () -> save(0, claim, grown + "late"));
@@ -371,8 +400,7 @@ public class OwnStorageTest {
   public void backupsAndTheExportOfOneDiskHaveThePatch() throws Exception {
     long claim = claim(0);
     save(0, claim, text(1));
-    save(0, claim, text(1) + "edit");
-    assertTrue(pointer().isSetPatch());
+    patch(claim, text(1) + "edit");
     Path backup = folder.newFolder().toPath();
     Path export = folder.newFolder().toPath();
     CredentialsFile credentials = mock(CredentialsFile.class, AdditionalAnswers.returnsFirstArg());
@@ -441,7 +469,8 @@ public class OwnStorageTest {
     save(0, claim, "first");
     storages.get(2).close();
     nodes.get(2).crash();
-    save(0, claim, "second");
+    save(0, claim, text(2));
+    patch(claim, text(2) + "edit");
 
     try (Stream<Path> files = Files.walk(directory(2))) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
@@ -452,7 +481,8 @@ public class OwnStorageTest {
     storages.get(2).start();
     TestNodes.await(
         "the disk has refilled", () -> !segments(2).isEmpty() && segments(2).equals(segments(0)));
-    assertEquals("second", read(2));
+    nodes.get(2).metadata.latest();
+    assertEquals(text(2) + "edit", read(2));
   }
 
   @Test
@@ -474,6 +504,7 @@ public class OwnStorageTest {
     assertTrue(message[0], message[0].contains(nodes.get(1).id));
     assertTrue(message[0], message[0].contains(nodes.get(2).id));
     assertEquals("first", read(0));
+    patch(claim, "needs only the log");
     Map<String, String> paths = Map.of("2C1", "/a", "2C2", "/b");
     Map<String, byte[]> texts = Map.of("2C1", new byte[1], "2C2", new byte[1]);
     String many =

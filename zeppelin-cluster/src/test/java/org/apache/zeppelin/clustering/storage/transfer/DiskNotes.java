@@ -83,7 +83,7 @@ final class DiskNotes {
 
   /** Brings the plain copy up to date, as a server does when it stops. */
   void writeCopy() {
-    NoteExport.Texts texts = (noteId, pointer) -> export().read(noteId, pointer.getNote());
+    NoteExport.Texts texts = (noteId, pointer) -> export().text(noteId, pointer);
     try (NoteExport export =
         new NoteExport(
             entries.metadata,

@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPInputStream;
+import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -81,6 +82,7 @@ public class GitMirrorTest {
               afterFetch.call();
               return notes.metadata.local();
             });
+    when(source.text(any(), any())).thenCallRealMethod();
     when(source.read(any(), any()))
         .thenAnswer(
             call -> {
@@ -239,6 +241,18 @@ public class GitMirrorTest {
     assertEquals(".note-paths.json\nteam/new_A.zpln", git("ls-tree", "-r", "--name-only", "HEAD"));
     assertEquals(before, git("rev-parse", "HEAD~2"));
     assertTrue(git("log", "--follow", "--", "team/new_A.zpln").contains("first"));
+  }
+
+  @Test
+  public void eachPatchOfTheSameSegmentsIsPushed() throws Exception {
+    save("A", "/A", "one");
+    push();
+    for (String text : List.of("two", "three")) {
+      byte[] patch = Patch.between("one".getBytes(UTF_8), text.getBytes(UTF_8)).orElseThrow();
+      notes.put(Keys.content("A"), EntryValue.content(pointers.get("A").setPatch(patch)));
+      push();
+      assertEquals(text, git("show", "HEAD:A_A.zpln"));
+    }
   }
 
   @Test
