@@ -104,12 +104,12 @@ public class NoteCleanupTest {
   @Test
   public void zeppelinsMethodRunsOnceAndOnAnotherThread() throws Exception {
     CompletableFuture<Boolean> again = new CompletableFuture<>();
-    CompletableFuture<Thread> thread = new CompletableFuture<>();
+    CompletableFuture<String> thread = new CompletableFuture<>();
     Note note = note();
     // The hook in this method calls the cleanup again.
     doAnswer(
             call -> {
-              thread.complete(Thread.currentThread());
+              thread.complete(Thread.currentThread().getName());
               again.complete(cleanup.removed(interpreters, note, ANN));
               return null;
             })
@@ -117,6 +117,6 @@ public class NoteCleanupTest {
         .onNoteRemove(any(), any());
     assertTrue(cleanup.removed(interpreters, note, ANN));
     assertFalse(again.get());
-    assertTrue(thread.get().getName().startsWith("cluster-removed-notes"));
+    assertTrue(thread.get().startsWith("cluster-removed-notes"));
   }
 }
