@@ -128,19 +128,20 @@ final class PageMoves {
     try {
       RestAnswer answer =
           peers.call(visit.server(), settings.callMillis, client -> client.rest(call));
-      if (answer.getStatus() == RELEASED) {
-        take(noteId, browser, visit, new String(answer.getBody(), UTF_8));
+      if (answer.getStatus() == RELEASED
+          && !take(noteId, browser, visit, new String(answer.getBody(), UTF_8))) {
+        reopener.missed(noteId, browser, visit.view());
       }
     } catch (TException | IOException | RuntimeException e) {
       LOGGER.info("Note not moved to its page note={} reason={}", noteId, e.toString());
     }
   }
 
-  private void take(String noteId, LocalBrowser browser, Visit visit, String rounds)
+  private boolean take(String noteId, LocalBrowser browser, Visit visit, String rounds)
       throws IOException {
     // The page would miss what another request changes before the subscription.
     if (!uses.closeUnused(noteId)) {
-      return;
+      return false;
     }
     try {
       if (servers.session().equals(Optional.of(visit.session()))
@@ -150,7 +151,9 @@ final class PageMoves {
         browser.lookAt(noteId);
         visit.view().looksHere();
         LOGGER.info("Note moved to its page note={} from={}", noteId, visit.server());
+        return true;
       }
+      return false;
     } finally {
       uses.open(noteId);
     }

@@ -97,6 +97,20 @@ final class Reopener implements SessionListener {
     }
   }
 
+  /**
+   * Opens the note again in a browser that may have missed changes. Unlike {@link #moved}, it also
+   * does so if a message of the browser reaches the next owner first. Does not block.
+   */
+  void missed(String noteId, LocalBrowser browser, View view) {
+    soon(
+        () -> {
+          if (view.staysAt(noteId) || notes.viewers(noteId).contains(browser)) {
+            browser.reopen(noteId);
+          }
+        },
+        RETRY_MILLIS);
+  }
+
   private long index(String noteId) {
     synchronized (moving) {
       return moving.get(noteId);

@@ -95,8 +95,12 @@ public final class UserRequests {
     }
     if (answer.isEmpty()) {
       if (call.aboutViewed() && lookedAt.isPresent()) {
-        known.get().looksHere();
-        browser.lookAt(noteId);
+        // In this order, Reopener finds the browser at any time.
+        try {
+          browser.lookAt(noteId);
+        } finally {
+          known.get().looksHere();
+        }
       }
       return false;
     }

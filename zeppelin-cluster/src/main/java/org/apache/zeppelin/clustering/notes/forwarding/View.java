@@ -105,7 +105,7 @@ final class View {
     return !staysAt(lookedAt) || browser.reopen(lookedAt);
   }
 
-  private synchronized boolean staysAt(String lookedAt) {
+  synchronized boolean staysAt(String lookedAt) {
     return lookedAt.equals(noteId) && visits.stream().noneMatch(this::opensAnother);
   }
 

@@ -103,16 +103,26 @@ public class PageMovesTest extends NoteServers {
 
   @Test
   public void noEditIsLostIfAThirdServerClaimsTheReleasedNote() throws Exception {
+    loseTheClaimTo(2);
+  }
+
+  @Test
+  public void pageGetsTheNoteIfAnotherRequestOfItsServerClaimsIt() throws Exception {
+    loseTheClaimTo(1);
+  }
+
+  private void loseTheClaimTo(int server) throws Exception {
     when(host.takesNotes())
         .thenAnswer(
             call -> {
-              servers.get(2).notes.owners().take(NOTE);
+              servers.get(server).notes.owners().take(NOTE);
               return true;
             });
 
     await("the release", this::edit);
+    await("the note", () -> page.heard.stream().anyMatch(text -> text.startsWith("note edit0")));
 
-    assertTrue(servers.get(2).notes.owners().owns(NOTE));
+    assertTrue(servers.get(server).notes.owners().owns(NOTE));
     assertEquals(edits, storage.get(NOTE));
     verify(host, never()).continueRounds(NOTE, "page:7");
   }

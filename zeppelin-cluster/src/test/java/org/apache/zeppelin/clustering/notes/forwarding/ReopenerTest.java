@@ -231,4 +231,22 @@ public class ReopenerTest {
     runAll();
     verify(browser).reopen("note");
   }
+
+  @Test
+  public void missedChangesAreSentOnlyWhileTheBrowserShowsTheNote() {
+    View view = views.of(browser);
+    reopener.missed("note", browser, view);
+    runAll();
+    verify(browser).reopen("note");
+
+    view.looksHere();
+    reopener.missed("note", browser, view);
+    runAll();
+    verify(browser).reopen("note");
+
+    when(notes.viewers("note")).thenReturn(List.of(browser));
+    reopener.missed("note", browser, view);
+    runAll();
+    verify(browser, times(2)).reopen("note");
+  }
 }
