@@ -44,26 +44,9 @@ public class MovingNotesIT {
 
   /** With a mark, the message is one of the script's first round. */
   private void say(Browser page, String kind, String op, Map<String, ?> data) {
-    JsonObject message =
-        new Gson()
-            .toJsonTree(
-                Map.of(
-                    "op",
-                    op,
-                    "data",
-                    data,
-                    "principal",
-                    "anonymous",
-                    "ticket",
-                    "anonymous",
-                    "roles",
-                    "[]"))
-            .getAsJsonObject();
     number++;
-    if (marked) {
-      message.addProperty("cluster", kind + " page 1 " + number);
-    }
-    page.send(message);
+    JsonObject json = new Gson().toJsonTree(data).getAsJsonObject();
+    page.say(op, json, marked ? kind + " page 1 " + number : null);
   }
 
   /** Changes the text, and returns the owner afterwards. */
