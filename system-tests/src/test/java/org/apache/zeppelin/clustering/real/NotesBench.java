@@ -90,7 +90,7 @@ public final class NotesBench {
   private RealCluster up(String name, int servers, String... options)
       throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of(options));
-    all.add("--fresh");
+    all.addAll(List.of("--fresh", "--set", RealCluster.FIXED_OWNERS));
     Map<String, String> environment = new HashMap<>(RealCluster.USUAL_JVMS);
     if (ownStorage) {
       environment.put("ZEPPELIN_MEM", "-Xmx1g");

@@ -48,7 +48,13 @@ final class Office implements AutoCloseable {
     Logins.writeShared(shiro);
     RealCluster servers =
         RealCluster.onMachines(
-            dir.resolve("cluster"), SERVERS, "--fresh", "--shiro", shiro.toString());
+            dir.resolve("cluster"),
+            SERVERS,
+            "--fresh",
+            "--set",
+            RealCluster.FIXED_OWNERS,
+            "--shiro",
+            shiro.toString());
     parts.register(servers::close);
     cluster = servers.asSoonAsPossible(SERVERS, "ann", PASSWORDS.get("ann"));
     cluster.awaitOnline(SERVERS);

@@ -58,6 +58,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** The setting for servers that share the directory {@code notebook} of the cluster. */
   public static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
 
+  /** The setting for benchmarks that choose the owner of a note: it does not move to its page. */
+  static final String FIXED_OWNERS = "zeppelin.cluster.note.move.ms=0";
+
   private final Path dir;
   private final Map<String, String> environment;
 

@@ -110,7 +110,14 @@ public final class StartBench {
     for (int round = 0; round < rounds; round++) {
       Side plain = measure("plain", 1, "--fresh", "--plain");
       Side cluster =
-          measure("cluster", SERVERS, "--fresh", "--set", "2:zeppelin.cluster.labels=there");
+          measure(
+              "cluster",
+              SERVERS,
+              "--fresh",
+              "--set",
+              RealCluster.FIXED_OWNERS,
+              "--set",
+              "2:zeppelin.cluster.labels=there");
       measured.addAll(cluster.millis.keySet());
       for (Figure figure : measured) {
         report.add(figure.text, "ms", cluster.millis.get(figure), PLAIN, plain.millis.get(figure));
