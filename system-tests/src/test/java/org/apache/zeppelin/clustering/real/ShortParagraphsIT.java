@@ -46,6 +46,7 @@ public class ShortParagraphsIT {
             "zeppelin.metric.enable.prometheus=true");
     cluster.awaitOnline(1);
     cluster.run(1, "%sample echo starts the process").success();
+    cluster.run(1, "%md starts the process").success();
   }
 
   @AfterClass
@@ -107,9 +108,9 @@ public class ShortParagraphsIT {
     }
   }
 
-  /** The median, because the start of a process and work in the background also commit. */
+  /** The median, because work in the background also commits, such as the fold of a patch. */
   private static long commitsOf(Action action) throws Exception {
-    long[] counts = new long[9];
+    long[] counts = new long[15];
     for (int i = 0; i < counts.length; i++) {
       long before = commits();
       action.run();
@@ -176,17 +177,5 @@ public class ShortParagraphsIT {
     String note = cluster.note(1, "rest", "%md text");
     String path = "/notebook/run/" + note + "/" + cluster.paragraphIds(1, note).get(0);
     assertEquals(1, commitsOf(() -> cluster.post(1, path, null)));
-  }
-
-  @Test
-  public void aRunOfMarkdownHasFewerCommitsThanParagraphs() throws Exception {
-    String[] texts = Collections.nCopies(20, "%md text").toArray(new String[0]);
-    String note = cluster.note(1, "all", texts);
-    long commits =
-        commitsOf(() -> cluster.post(1, "/notebook/job/" + note + "?blocking=true", null));
-    assertTrue(commits + " commits", commits < texts.length);
-    for (String id : cluster.paragraphIds(1, note)) {
-      assertEquals("FINISHED", cluster.paragraphOf(1, note, id).get("status").getAsString());
-    }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -55,12 +56,6 @@ final class ParagraphRuns implements ClusterRuns {
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphRuns.class);
   private static final String NOT_RUN =
       "the paragraph was not run. Reload the page, then run the paragraph again";
-
-  /** Interpreters that execute no code and connect to nothing. */
-  private static final Set<String> ONLY_DISPLAY =
-      Set.of(
-          "org.apache.zeppelin.markdown.Markdown",
-          "org.apache.zeppelin.angular.AngularInterpreter");
 
   private final CurrentParagraph paragraph;
   private final ParagraphSends sends;
@@ -208,13 +203,13 @@ final class ParagraphRuns implements ClusterRuns {
                 Constants.INJECT_CREDENTIALS,
                 interpreter.getProperty(Constants.INJECT_CREDENTIALS));
     return !Boolean.parseBoolean(injects)
-        && (ONLY_DISPLAY.contains(interpreter.getClassName())
+        && (DisplayOnly.is(interpreter)
             || member.get().noteRuns().commitsFor(running));
   }
 
   private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {
     CredentialGateway shared = member.get().access().credentials();
-    if (user == null || shared == null || ONLY_DISPLAY.contains(interpreter.getClassName())) {
+    if (user == null || shared == null || DisplayOnly.is(interpreter)) {
       return;
     }
     try {
