@@ -209,7 +209,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
                     : backupSaves().handle(call, gateways.rest::handle),
             services.retries()::submit,
             settings.notes(),
-            services.release(),
+            services.releaseInCalls(),
             System::nanoTime);
     tree.connect(peers, openNotes, gateways.storages.files(), storage);
     this.delayedSaves =
@@ -231,7 +231,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             this::followSchedule);
     this.backupSaves =
         new BackupSaves(
-            services.metadata(), peers, delayedSaves, settings.notes(), services.release());
+            services.metadata(), peers, delayedSaves, settings.notes(), services.releaseInCalls());
     this.warming =
         new Warming(
             services,

@@ -126,7 +126,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.retries()::submit,
             new Placement(configured.placement()),
             configured.interpreters(),
-            services.release(),
+            services.releaseInCalls(),
             System::nanoTime);
     this.settings =
         new SettingsOfMember(services, manager, groups, cluster.older(), zeppelin, gateways.helium);

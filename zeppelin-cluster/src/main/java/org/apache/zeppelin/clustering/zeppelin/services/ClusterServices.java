@@ -312,9 +312,12 @@ public final class ClusterServices {
     return settings;
   }
 
-  /** Version of this module. */
-  public String release() {
-    return release;
+  /**
+   * The release that calls to other servers name. Servers of format 1 refuse any other than their
+   * own, and later ones do not read it.
+   */
+  public String releaseInCalls() {
+    return "0.1.0-SNAPSHOT";
   }
 
   public Metadata metadata() {

@@ -38,18 +38,14 @@ abstract class NoteServers {
     storage.put(NOTE, List.of());
     nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
     for (TestNode node : nodes) {
-      servers.add(new FakeZeppelin(node, storage, running, release(servers.size())));
+      // Each server has another release, as during an upgrade.
+      servers.add(new FakeZeppelin(node, storage, running, "0." + servers.size()));
     }
     servers.forEach(s -> s.notes.start());
     TestNodes.start(nodes);
     for (FakeZeppelin server : servers) {
       browsers.add(server.browser());
     }
-  }
-
-  /** Each server has another release, as during an upgrade. */
-  String release(int server) {
-    return "0." + server;
   }
 
   @After

@@ -20,11 +20,6 @@ public class PageMovesTest extends NoteServers {
   private final List<String> edits = new ArrayList<>();
   private FakeZeppelin.Browser page;
 
-  @Override
-  String release(int server) {
-    return server == 2 ? "older" : "newer";
-  }
-
   @Before
   public void open() throws Exception {
     when(host.aloneMillis()).thenReturn(1L);
