@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
@@ -21,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
@@ -203,8 +202,7 @@ final class ParagraphRuns implements ClusterRuns {
                 Constants.INJECT_CREDENTIALS,
                 interpreter.getProperty(Constants.INJECT_CREDENTIALS));
     return !Boolean.parseBoolean(injects)
-        && (DisplayOnly.is(interpreter)
-            || member.get().noteRuns().commitsFor(running));
+        && (DisplayOnly.is(interpreter) || member.get().noteRuns().commitsFor(running));
   }
 
   private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {

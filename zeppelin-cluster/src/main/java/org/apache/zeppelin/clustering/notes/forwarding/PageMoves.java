@@ -179,7 +179,7 @@ final class PageMoves {
             rounds.set(host.rounds(noteId));
             return true;
           };
-      if ( moves.giveAwayIf(noteId, invisible)) {
+      if (moves.giveAwayIf(noteId, invisible)) {
         return new RestAnswer(RELEASED, body(rounds.get()));
       }
     } catch (IOException | RuntimeException e) {

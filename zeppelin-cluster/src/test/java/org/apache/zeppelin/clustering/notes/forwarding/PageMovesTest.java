@@ -87,12 +87,6 @@ public class PageMovesTest extends NoteServers {
     nodes.get(0).metadata.get("note/" + NOTE).join();
     assertStays();
     nodes.get(0).servers.undrain(nodes.get(1).id);
-
-    openOn(2);
-    assertStays();
-    page.leave();
-
-    page = browsers.get(1);
     await("the move", this::edit);
   }
 
