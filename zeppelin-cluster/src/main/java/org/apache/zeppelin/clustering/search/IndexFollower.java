@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Like Zeppelin, it leaves out notes that nobody has ever opened. A file records the log index that
  * the index has reached, and the notes that still wait.
  *
- * <p>One thread calls {@link #run} every second.
+ * <p>One thread calls {@link #run}, at most once a second.
  */
 public final class IndexFollower {
 
@@ -72,9 +72,10 @@ public final class IndexFollower {
   /**
    * Indexes the notes that are due.
    *
+   * @return true if nothing is left to do until the metadata change
    * @throws MetadataException if no majority is reachable; the next run continues
    */
-  public void run() throws IOException {
+  public boolean run() throws IOException {
     if (seen == null) {
       // The file can be ahead of what this server has applied since its start.
       Blocking.await(metadata.get(Keys.NOTE_STORE));
@@ -92,7 +93,7 @@ public final class IndexFollower {
       }
       if (Thread.currentThread().isInterrupted()) {
         // Zeppelin only logs that it could not write the index.
-        return;
+        return false;
       }
       due.remove(noteId);
     }
@@ -107,6 +108,7 @@ public final class IndexFollower {
     if (!removals.isEmpty()) {
       Blocking.await(metadata.commit(removals));
     }
+    return due.isEmpty() && waiting.stream().allMatch(id -> view.version(Keys.note(id)) > 0);
   }
 
   private void collect(MetadataView view) {

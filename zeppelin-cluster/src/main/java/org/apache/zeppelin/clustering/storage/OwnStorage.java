@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -166,7 +167,9 @@ public final class OwnStorage implements AutoCloseable {
     if (!sharing.isEmpty()) {
       throw new IllegalStateException(sharing);
     }
-    DaemonThreads.repeat(timer, duties, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    ChangeFollower follower = new ChangeFollower(metadata, timer, PERIOD_MILLIS, duties::run);
+    repair.onRecheck(follower::wake);
+    follower.start(0);
     DaemonThreads.repeat(
         scrubTimer,
         () -> {

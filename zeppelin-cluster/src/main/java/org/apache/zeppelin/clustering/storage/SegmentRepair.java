@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the notes whose segments on this disk may not match their pointers, and has {@link
- * NoteRepair} correct them. One thread calls {@link #run} every second; any thread may call the
- * other methods.
+ * NoteRepair} correct them. One thread calls {@link #run}; any thread may call the other methods.
  */
 final class SegmentRepair {
 
@@ -69,6 +68,7 @@ final class SegmentRepair {
   private final LostNotes lostNotes = new LostNotes();
 
   private volatile long complete;
+  private volatile Runnable wake = () -> {};
 
   SegmentRepair(NoteDisk disk, SegmentTransfer transfer) {
     this.disk = disk;
@@ -95,6 +95,12 @@ final class SegmentRepair {
    */
   void recheck(String noteId) {
     due.add(noteId);
+    wake.run();
+  }
+
+  /** Sets what asks for the next run. It is also called for each note that a run leaves open. */
+  void onRecheck(Runnable wake) {
+    this.wake = wake;
   }
 
   /** True if all segments of the note's pointer in this view were found on the disk. */

@@ -26,10 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * On the leader, makes the voters the replicas of the notes ({@link Keys#NOTE_STORE}). On every
- * server, opens the disk and runs {@link SegmentRepair}. One thread calls {@link #run} every
- * second.
+ * server, opens the disk and runs {@link SegmentRepair}. One thread calls {@link #run}.
  */
-final class StorageDuties implements Runnable {
+final class StorageDuties {
 
   private static final Logger LOG = LoggerFactory.getLogger(StorageDuties.class);
 
@@ -56,8 +55,8 @@ final class StorageDuties implements Runnable {
     this.callMillis = callMillis;
   }
 
-  @Override
-  public void run() {
+  /** Returns true if only a change of the log, or a recheck, calls for another run. */
+  boolean run() {
     String problem = "";
     try {
       duties();
@@ -72,6 +71,20 @@ final class StorageDuties implements Runnable {
       LOG.warn("Storage of notes not ready, retrying reason={}", problem);
     }
     reported = problem;
+    return problem.isEmpty() && disk.isOpen() && matchesMembers();
+  }
+
+  /** Asked on each server, because it can become the leader. */
+  private boolean matchesMembers() {
+    Membership members = metadata.status().members();
+    return metadata
+        .local()
+        .get(Keys.NOTE_STORE)
+        .filter(entry -> new ImportOrder(entry).retain(members.all()).isEmpty())
+        .filter(
+            entry ->
+                new Replicas(entry).follow(members.voters(), server -> Long.MAX_VALUE).isEmpty())
+        .isPresent();
   }
 
   /** The first start of a cluster needs all members. Returns an empty text if none is missing. */

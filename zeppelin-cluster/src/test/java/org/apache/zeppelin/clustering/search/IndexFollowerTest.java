@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.search;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,8 +85,10 @@ public class IndexFollowerTest {
 
   private List<String> run(int times) throws IOException {
     indexed.clear();
-    for (int i = 0; i < times; i++) {
-      follower.run();
+    // As in a server, no run follows the one that has finished.
+    boolean finished = false;
+    for (int i = 0; i < times && !finished; i++) {
+      finished = follower.run();
     }
     return indexed;
   }
@@ -105,6 +108,7 @@ public class IndexFollowerTest {
     edit("n1");
     edit("n2");
     assertEquals(List.of(), run(1));
+    assertTrue("open notes need no further run", follower.run());
     release("n2");
     assertEquals(List.of("n2"), run(1));
     release("n1");

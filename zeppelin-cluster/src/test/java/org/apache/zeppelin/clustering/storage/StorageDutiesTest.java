@@ -2,8 +2,10 @@
 package org.apache.zeppelin.clustering.storage;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.List;
@@ -53,6 +55,24 @@ public class StorageDutiesTest {
     assertEquals(
         Map.of("a:1", 5),
         notes.metadata.local().get(Keys.NOTE_STORE).get().getValue().getStore().getToImport());
+  }
+
+  @Test
+  public void theDutiesRestOnlyWhenTheDiskIsOpenAndTheVotersAreTheReplicas() throws Exception {
+    FakeNotes notes = new FakeNotes();
+    notes.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("id", List.of("a:1"))));
+    MetadataStatus status = mock(MetadataStatus.class);
+    when(notes.metadata.status()).thenReturn(status);
+    when(status.members()).thenReturn(Membership.of(List.of("a:1"), List.of()));
+    SegmentServers servers = new SegmentServers(folder.newFolder());
+    StorageDuties duties = duties(notes.metadata, servers);
+    assertFalse(duties.run());
+
+    when(servers.disk().isOpen()).thenReturn(true);
+    assertTrue(duties.run());
+
+    when(status.members()).thenReturn(Membership.of(List.of("a:1", "b:1"), List.of()));
+    assertFalse(duties.run());
   }
 
   private static StorageDuties duties(Metadata metadata, SegmentServers servers) {
@@ -124,8 +144,11 @@ public class StorageDutiesTest {
         new StorageDuties(
             metadata, servers.disk(), mock(Peers.class), servers.transfer(), repair, 500);
 
+    Runnable wake = mock(Runnable.class);
+    repair.onRecheck(wake);
     duties.run();
-    duties.run();
+    verify(wake).run();
+    assertFalse(duties.run());
     assertEquals(0, repair.state().getLostNotes());
     duties.run();
     assertEquals(1, repair.state().getLostNotes());

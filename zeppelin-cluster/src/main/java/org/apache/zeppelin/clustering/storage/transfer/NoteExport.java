@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -114,11 +115,14 @@ public final class NoteExport implements AutoCloseable {
   }
 
   public void start() {
-    DaemonThreads.repeat(timer, this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    ChangeFollower follower = new ChangeFollower(metadata, timer, PERIOD_MILLIS, this::run);
+    follower.start(PERIOD_MILLIS);
+    // The files of removed notes also expire while nothing changes.
+    DaemonThreads.repeat(timer, follower::wake, EXPIRY_NANOS, EXPIRY_NANOS, TimeUnit.NANOSECONDS);
   }
 
-  /** Copies the notes that are due. */
-  void run() {
+  /** Copies the notes that are due. Returns true if the copy is up to date. */
+  boolean run() {
     if (!caughtUp) {
       try {
         // An old list of notes would delete the files of newer ones.
@@ -126,14 +130,16 @@ public final class NoteExport implements AutoCloseable {
         caughtUp = true;
       } catch (MetadataException e) {
         LOG.debug("No majority, notes not copied to plain files", e);
-        return;
+        return false;
       }
     }
     int before = notes;
     notes = metadata.local().notes().size();
-    if (notes - before <= MANY_NOTES) {
-      run(false, Long.MAX_VALUE);
+    if (notes - before > MANY_NOTES) {
+      return false;
     }
+    run(false, Long.MAX_VALUE);
+    return due.isEmpty() && failedRuns == 0;
   }
 
   /** What has failed in the last runs, as a clause; empty if nothing has. Any thread may call. */

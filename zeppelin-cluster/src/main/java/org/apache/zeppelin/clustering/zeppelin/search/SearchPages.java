@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -53,6 +53,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   /** Maximum number of hits of one Zeppelin index. */
   private static final int MOST_HITS = 20;
+
+  private static final long PAUSE_MILLIS = 1_000;
 
   private final ThreadFlag own = new ThreadFlag();
   private final ExecutorService indexing = DaemonThreads.pool("cluster-search", 1);
@@ -127,16 +129,15 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   public void start() {
     authorities.start();
-    DaemonThreads.repeat(timer, this::follow, 1, 1, TimeUnit.SECONDS);
+    new ChangeFollower(services.metadata(), timer, PAUSE_MILLIS, this::follow).start(PAUSE_MILLIS);
   }
 
-  private void follow() {
+  private boolean follow() {
     try {
-      if (services.servers().session().isPresent()) {
-        follower.run();
-      }
+      return services.servers().session().isPresent() && follower.run();
     } catch (IOException | MetadataException e) {
       LOGGER.debug("Search index is behind, retrying", e);
+      return false;
     }
   }
 

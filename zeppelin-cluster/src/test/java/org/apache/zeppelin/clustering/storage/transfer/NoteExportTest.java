@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.never;
@@ -76,7 +77,9 @@ public class NoteExportTest {
     notes.save("n2", "/other", "two");
     pass(59);
     assertEquals(Map.of(), plain());
+    assertFalse("notes wait", copies.run());
     pass(1);
+    assertTrue("nothing waits", copies.run());
     assertEquals(Map.of("/team/plan", "one", "/other", "two"), plain());
     notes.save("n1", "/team/plan", "changed");
     notes.move("n2", "/team/other");
@@ -107,7 +110,7 @@ public class NoteExportTest {
       notes.save("n" + i, "/note" + i, "text");
     }
     nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-    copies.run();
+    assertFalse(copies.run());
     assertEquals(Map.of(), plain());
     copies.run();
     assertEquals(Map.of("/first", "text"), plain());
