@@ -82,19 +82,6 @@
       only process. 0: no limit.</description>
   </property>
   <property>
-    <name>zeppelin.cluster.memory.reserve.mb</name>
-    <value>256</value>
-    <description>Memory, in MB, that interpreter processes must leave free on the machine or in the
-      container; at most a tenth of its memory. The server kills the process that grows into this
-      reserve (docs/sizing.md). 0: only the kernel kills when memory runs out.</description>
-  </property>
-  <property>
-    <name>zeppelin.cluster.idle.cpu.percent</name>
-    <value>10</value>
-    <description>An interpreter process is not idle while it and its children steadily use this
-      percentage of one core. 0: processor use does not count.</description>
-  </property>
-  <property>
     <name>zeppelin.cluster.warm</name>
     <value>true</value>
     <description>Whether interpreters are started before they are needed. false on any server
@@ -338,12 +325,25 @@
     <description>Interval, in milliseconds, at which a waiting start checks the servers
       again.</description>
   </property>
+  <property>
+    <name>zeppelin.cluster.memory.reserve.mb</name>
+    <value>256</value>
+    <description>Memory, in MB, that interpreter processes must leave free on the machine or in the
+      container; at most a tenth of its memory. The server kills the process that grows into this
+      reserve (docs/sizing.md). 0: only the kernel kills when memory runs out.</description>
+  </property>
   <!-- zeppelin.cluster.placement.labels is a property of an interpreter, not a setting of a server.
        Its value is a list of labels, separated by commas. The interpreter process starts only on
        servers that have all these labels (zeppelin.cluster.labels). -->
 
   <!-- Idle and warm interpreter processes: see docs/operations.md -->
 
+  <property>
+    <name>zeppelin.cluster.idle.cpu.percent</name>
+    <value>10</value>
+    <description>An interpreter process is not idle while it and its children steadily use this
+      percentage of one core. 0: processor use does not count.</description>
+  </property>
   <property>
     <name>zeppelin.cluster.idle.evict.ms</name>
     <value>0</value>
