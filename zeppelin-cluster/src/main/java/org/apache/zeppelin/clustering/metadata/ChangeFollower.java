@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs background work after the log has advanced. The first change begins a pause, and all changes
- * within it share one run. Without changes, nothing runs. Ends with its executor. Thread-safe.
+ * within it share one run. Without changes, it runs once a minute. Ends with its executor.
+ * Thread-safe.
  */
 public final class ChangeFollower {
 
@@ -26,6 +27,7 @@ public final class ChangeFollower {
   private volatile CompletableFuture<Boolean> due = new CompletableFuture<>();
 
   /**
+   * @param executor runs one task at a time
    * @param work returns true if nothing is left to do. Otherwise, or if it fails, it runs again
    */
   public ChangeFollower(
@@ -42,6 +44,8 @@ public final class ChangeFollower {
   /** Schedules the first run. Call this once. */
   public void start(long delayMillis) {
     DaemonThreads.offer(executor, this::run, delayMillis, TimeUnit.MILLISECONDS);
+    // A full heap can drop a scheduled run, but does not end a periodic task.
+    DaemonThreads.repeat(executor, this::run, 1, 1, TimeUnit.MINUTES);
   }
 
   /** Asks for a run, for a reason that is not in the log. Does not block. */
@@ -51,7 +55,10 @@ public final class ChangeFollower {
 
   private void run() {
     CompletableFuture<Boolean> next = new CompletableFuture<>();
+    CompletableFuture<Boolean> former = due;
     due = next;
+    // Closes the watch of the former run.
+    former.complete(true);
     // Before the work, which may miss a change that arrives meanwhile.
     Watch watch =
         metadata.watch(
@@ -69,8 +76,15 @@ public final class ChangeFollower {
             () -> {
               // The saves within the pause then wake no thread.
               watch.close();
-              DaemonThreads.offer(executor, this::run, pauseMillis, TimeUnit.MILLISECONDS);
+              DaemonThreads.offer(executor, () -> runFor(next), pauseMillis, TimeUnit.MILLISECONDS);
             });
+  }
+
+  /** Does nothing if the periodic run has come first. */
+  private void runFor(CompletableFuture<Boolean> reason) {
+    if (reason.equals(due)) {
+      run();
+    }
   }
 
   private boolean finishes() {

@@ -4,8 +4,10 @@ package org.apache.zeppelin.clustering.metadata;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.ArrayDeque;
@@ -23,13 +25,15 @@ public class ChangeFollowerTest {
   private final Queue<Runnable> scheduled = new ArrayDeque<>();
   private final List<MetadataListener> listeners = new ArrayList<>();
   private final BooleanSupplier work = mock(BooleanSupplier.class);
+  private final ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
   private ChangeFollower follower;
+  private Runnable minute;
 
   @Before
   public void start() {
     Metadata metadata = mock(Metadata.class);
     when(metadata.watch(any())).thenAnswer(call -> watch(call.getArgument(0)));
-    ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
+
     when(executor.schedule(any(Runnable.class), anyLong(), any()))
         .thenAnswer(
             call -> {
@@ -37,6 +41,12 @@ public class ChangeFollowerTest {
               return null;
             });
     when(work.getAsBoolean()).thenReturn(true);
+    when(executor.scheduleWithFixedDelay(any(), anyLong(), anyLong(), any()))
+        .thenAnswer(
+            call -> {
+              minute = call.getArgument(0);
+              return null;
+            });
     follower = new ChangeFollower(metadata, executor, 1_000, work);
     follower.start(0);
     assertEquals(1, runs());
@@ -89,6 +99,21 @@ public class ChangeFollowerTest {
         .thenReturn(true);
     follower.wake();
     assertEquals(3, runs());
+  }
+
+  @Test
+  public void thePeriodicRunReplacesAScheduledOrDroppedOne() {
+    change();
+    scheduled.clear();
+    minute.run();
+    change();
+    minute.run();
+    minute.run();
+    assertEquals(1, listeners.size());
+    clearInvocations(work);
+    change();
+    runs();
+    verify(work).getAsBoolean();
   }
 
   @Test

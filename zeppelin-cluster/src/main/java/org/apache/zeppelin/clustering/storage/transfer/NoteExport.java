@@ -115,10 +115,7 @@ public final class NoteExport implements AutoCloseable {
   }
 
   public void start() {
-    ChangeFollower follower = new ChangeFollower(metadata, timer, PERIOD_MILLIS, this::run);
-    follower.start(PERIOD_MILLIS);
-    // The files of removed notes also expire while nothing changes.
-    DaemonThreads.repeat(timer, follower::wake, EXPIRY_NANOS, EXPIRY_NANOS, TimeUnit.NANOSECONDS);
+    new ChangeFollower(metadata, timer, PERIOD_MILLIS, this::run).start(PERIOD_MILLIS);
   }
 
   /** Copies the notes that are due. Returns true if the copy is up to date. */
