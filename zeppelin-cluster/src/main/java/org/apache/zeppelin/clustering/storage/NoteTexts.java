@@ -39,6 +39,9 @@ final class NoteTexts {
   /** More than the segments of one text. */
   private static final int READS = 100;
 
+  /** A read of a note with a patch holds two copies of its text. */
+  static final int MAX_PATCHED_BYTES = 16 << 20;
+
   private final Metadata metadata;
   private final NoteDisk disk;
   private final SegmentTransfer transfer;
@@ -80,7 +83,10 @@ final class NoteTexts {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
         CommittedNote last = replaced(noteId, latest);
-        Optional<ContentEntry> small = mayPatch ? patched(noteId, last, text) : Optional.empty();
+        Optional<ContentEntry> small =
+            mayPatch && text.length <= MAX_PATCHED_BYTES
+                ? patched(noteId, last, text)
+                : Optional.empty();
         if (NoteCommitter.isSaved(
             small.isPresent()
                 ? savePointer(noteId, claim, with, small.get(), last)

@@ -101,6 +101,17 @@ public class PatchFoldingTest {
   }
 
   @Test
+  public void aLargeNoteGetsNoPatch() throws IOException {
+    upgradeAndPatch();
+    String text = "x".repeat(NoteTexts.MAX_PATCHED_BYTES - 1);
+    save(text);
+    save(text + "a");
+    assertTrue(pointer().isSetPatch());
+    save(text + "ab");
+    assertFalse(pointer().isSetPatch());
+  }
+
+  @Test
   public void atTheLimitOnlyNotesWithAPatchGetAnother() throws IOException {
     upgradeAndPatch();
     others(PatchFolding.MAX_NOTES - 1);
