@@ -39,9 +39,14 @@ public class BindingModesCases {
   private static RealCluster ann;
   private static RealCluster bob;
 
+  /** Since Zeppelin 0.11, the owner of a note runs one paragraph of a session at a time. */
+  private static boolean serial;
+
   @BeforeClass
-  public static void up() {
+  public static void up() throws Exception {
     ann = SHARED.ann();
+    serial =
+        !ann.get(1, "/version").getAsJsonObject().get("version").getAsString().startsWith("0.10.");
     bob = SHARED.bob();
   }
 
@@ -96,6 +101,10 @@ public class BindingModesCases {
      * Returns the pid of this pair's process. All servers without a long run must use the same one.
      */
     private String pid() throws IOException, InterruptedException {
+      if (serial && !busy.isEmpty()) {
+        assertBusy();
+        return ann.process(1, SETTING).get("pid").getAsString();
+      }
       Set<String> pids = new TreeSet<>();
       for (int server = 1; server <= SERVERS; server++) {
         if (!busy.contains(server)) {
@@ -114,15 +123,13 @@ public class BindingModesCases {
       }
     }
 
-    /**
-     * Starts a paragraph of 15 min on each of the servers. Since Zeppelin 0.11, a server runs one
-     * paragraph of a session at a time, so further runs there would wait for its end.
-     */
+    /** Starts a paragraph of 15 min through each of the servers. */
     private void beBusy(Integer... servers) throws IOException, InterruptedException {
       busy.addAll(List.of(servers));
       for (int server : servers) {
         user.start(server, note, paragraphs.get(BUSY + server - 1));
-        user.await("a long run", () -> busyStatus(server), "RUNNING"::equals);
+        String status = serial && server != servers[0] ? "PENDING" : "RUNNING";
+        user.await("a long run", () -> busyStatus(server), status::equals);
       }
     }
 

@@ -12,7 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.ClassRule;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /** Tests that an interpreter process with user impersonation runs as its user on every server. */
 public class ImpersonationCases {
@@ -20,17 +22,24 @@ public class ImpersonationCases {
   private static final int SERVERS = 3;
   private static final String SETTING = "sample";
   // Sets a variable instead of changing the user, because the machine has no account for the user.
-  private static final String COMMAND = "env RUNS_AS=${ZEPPELIN_IMPERSONATE_USER} bash -c";
+  // Zeppelin 0.12.1 takes a property as one word, and passes the command line as one argument.
+  private static final String SCRIPT =
+      "#!/bin/sh\nexport RUNS_AS=$ZEPPELIN_IMPERSONATE_USER\n"
+          + "case $1 in *' -cp '*) exec bash -c \"$1\" ;; *) exec \"$@\" ;; esac\n";
 
   @ClassRule public static final GuardedServers SHARED = GuardedServers.THREE;
 
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
   @Test
   public void processesRunAsTheirUserOnEveryServer() throws Exception {
+    Path script = Files.writeString(folder.newFile().toPath(), SCRIPT);
+    assertTrue(script.toFile().setExecutable(true));
     RealCluster ann = SHARED.ann();
     ann.put(1, "/interpreter/setting/restart/" + SETTING, null);
     ann.await("no process left", () -> ann.processes(1), List::isEmpty);
     for (int server = 1; server <= SERVERS; server++) {
-      impersonate(ann, server);
+      impersonate(ann, server, script);
     }
     // Isolated per note: server 1 runs three notes, and the policy starts a process on each server.
     Set<String> managers = new HashSet<>();
@@ -48,13 +57,15 @@ public class ImpersonationCases {
     }
   }
 
-  private static void impersonate(RealCluster user, int server) throws Exception {
+  private static void impersonate(RealCluster user, int server, Path script) throws Exception {
     JsonObject setting = user.get(server, "/interpreter/setting/" + SETTING).getAsJsonObject();
     JsonObject option = setting.getAsJsonObject("option");
     option.addProperty("perUser", "isolated");
     option.addProperty("perNote", "isolated");
     option.addProperty("isUserImpersonate", true);
-    ZeppelinClient.setProperty(setting, "ZEPPELIN_IMPERSONATE_CMD", COMMAND);
+    ZeppelinClient.setProperty(setting, "ZEPPELIN_IMPERSONATE_CMD", script.toString());
+    // Zeppelin sets this variable, but does not export it.
+    ZeppelinClient.setProperty(setting, "ZEPPELIN_IMPERSONATE_USER", "unset");
     user.put(server, "/interpreter/setting/" + SETTING, setting);
   }
 }
