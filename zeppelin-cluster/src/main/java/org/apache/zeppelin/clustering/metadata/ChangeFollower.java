@@ -26,6 +26,9 @@ public final class ChangeFollower {
   /** Completes with the first reason for another run. */
   private volatile CompletableFuture<Boolean> due = new CompletableFuture<>();
 
+  /** Used only by the executor. */
+  private long runs;
+
   /**
    * @param executor runs one task at a time
    * @param work returns true if nothing is left to do. Otherwise, or if it fails, it runs again
@@ -53,7 +56,9 @@ public final class ChangeFollower {
     due.complete(true);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // After a failure, the periodic run continues.
   private void run() {
+    long number = ++runs;
     CompletableFuture<Boolean> next = new CompletableFuture<>();
     CompletableFuture<Boolean> former = due;
     due = next;
@@ -71,18 +76,18 @@ public final class ChangeFollower {
     if (!finishes()) {
       wake();
     }
-    CompletableFuture<Void> unused =
-        next.thenRun(
-            () -> {
-              // The saves within the pause then wake no thread.
-              watch.close();
-              DaemonThreads.offer(executor, () -> runFor(next), pauseMillis, TimeUnit.MILLISECONDS);
-            });
+
+    next.thenRun(
+        () -> {
+          // The saves within the pause then wake no thread.
+          watch.close();
+          DaemonThreads.offer(executor, () -> runAfter(number), pauseMillis, TimeUnit.MILLISECONDS);
+        });
   }
 
   /** Does nothing if the periodic run has come first. */
-  private void runFor(CompletableFuture<Boolean> reason) {
-    if (reason.equals(due)) {
+  private void runAfter(long number) {
+    if (number == runs) {
       run();
     }
   }
