@@ -39,7 +39,7 @@ final class NoteTexts {
   /** More than the segments of one text. */
   private static final int READS = 100;
 
-  /** A read of a note with a patch holds two copies of its text. */
+  /** A read of a note with a patch holds its text with and without the patch. */
   static final int MAX_PATCHED_BYTES = 16 << 20;
 
   private final Metadata metadata;
@@ -84,7 +84,7 @@ final class NoteTexts {
       try {
         CommittedNote last = replaced(noteId, latest);
         Optional<ContentEntry> small =
-            mayPatch && text.length <= MAX_PATCHED_BYTES
+            mayPatch && Math.max(text.length, last.text().bytes().length) <= MAX_PATCHED_BYTES
                 ? patched(noteId, last, text)
                 : Optional.empty();
         if (NoteCommitter.isSaved(

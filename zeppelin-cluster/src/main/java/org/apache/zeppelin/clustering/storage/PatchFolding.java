@@ -120,7 +120,7 @@ final class PatchFolding implements Runnable {
             }
           });
       return true;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       LOG.debug("Patch not folded note={}", noteId, e);
       if (claim != 0) {
         // Each attempt of an owner leaves another segment behind, so wait for its next save.

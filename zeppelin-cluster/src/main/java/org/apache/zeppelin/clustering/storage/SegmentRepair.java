@@ -143,7 +143,7 @@ final class SegmentRepair {
             if (check(store, view, noteId) == Outcome.LOST) {
               lost.put(noteId, version);
             }
-          } catch (IOException | RuntimeException e) {
+          } catch (IOException | RuntimeException | OutOfMemoryError e) {
             failed(view, noteId, version);
             problem.set(String.valueOf(e.getMessage()));
           }

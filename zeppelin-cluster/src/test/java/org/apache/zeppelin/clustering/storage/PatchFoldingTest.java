@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -109,6 +110,8 @@ public class PatchFoldingTest {
     assertTrue(pointer().isSetPatch());
     save(text + "ab");
     assertFalse(pointer().isSetPatch());
+    save("x");
+    assertFalse("a read would need the large text", pointer().isSetPatch());
   }
 
   @Test
@@ -162,6 +165,19 @@ public class PatchFoldingTest {
     log.commit(Commands.open("session", "a"));
     log.put(Keys.content(".invalid"), EntryValue.content(pointer()));
     log.remove(Keys.note(NOTE));
+    folding.run();
+    assertFolds();
+  }
+
+  @Test
+  public void aNoteThatFillsTheHeapDelaysTheOthersByOneRun() throws IOException {
+    upgradeAndPatch();
+    log.commit(Commands.open("session", "a"));
+    log.put(Keys.content("large"), EntryValue.content(pointer()));
+    log.remove(Keys.note(NOTE));
+    NoteTexts failing = mock(NoteTexts.class, delegatesTo(texts));
+    doThrow(new OutOfMemoryError("of the test")).when(failing).last("large", false);
+    folding = new PatchFolding(metadata, failing, new SaveCoalescer());
     folding.run();
     assertFolds();
   }

@@ -146,6 +146,21 @@ public class SegmentRepairTest {
   }
 
   @Test
+  public void aNoteThatMeetsAFullHeapIsCheckedAgain() throws Exception {
+    manyNotes(1);
+    SegmentStore store = servers.store();
+    SegmentStore full = mock(SegmentStore.class, AdditionalAnswers.delegatesTo(store));
+    Mockito.doThrow(new OutOfMemoryError("of the test"))
+        .when(full)
+        .older(Mockito.any(), Mockito.any());
+    when(servers.disk().store()).thenReturn(full);
+    repair.run(servers.metadata());
+    assertEquals(0, repair.complete());
+    when(servers.disk().store()).thenReturn(store);
+    assertEquals(Set.of("n0"), readByRun());
+  }
+
+  @Test
   public void anEmptyDiskGetsItsNotesFromAnEarlierRelease() throws Exception {
     manyNotes();
     servers.areOlder();

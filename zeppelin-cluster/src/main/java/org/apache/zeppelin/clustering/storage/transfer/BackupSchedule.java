@@ -81,7 +81,7 @@ public final class BackupSchedule {
         LOG.info("Scheduled backup written directory={} lacks={}", oldest, lacks);
       }
       dueMillis = goodMillis + settings.intervalMillis;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = String.valueOf(e.getMessage());
       dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, settings.intervalMillis);
       LOG.warn("Scheduled backup failed, retrying directory={} reason={}", backups.get(), failure);

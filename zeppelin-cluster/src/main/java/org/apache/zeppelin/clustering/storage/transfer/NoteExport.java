@@ -183,7 +183,7 @@ public final class NoteExport implements AutoCloseable {
         if (nanoTicker.getAsLong() - startNanos < maxNanos) {
           try {
             follow(view, noteId, all);
-          } catch (IOException | RuntimeException e) {
+          } catch (IOException | RuntimeException | OutOfMemoryError e) {
             // A failure must not keep other notes from being copied.
             problems.add("note " + noteId + ": " + e.getMessage());
           }

@@ -62,6 +62,18 @@ public class BackupScheduleTest {
   }
 
   @Test
+  public void aFullHeapIsReportedAndNotRetriedAtOnce() {
+    BackupSchedule schedule = schedule();
+    schedule.run(
+        directory -> {
+          throw new OutOfMemoryError("Java heap space");
+        });
+    schedule.run(this::write);
+    assertEquals(List.of(), written);
+    assertEquals("Java heap space", schedule.report("a").failure());
+  }
+
+  @Test
   public void aRestartKeepsTheAgeAndTheInterval() {
     schedule().run(this::write);
     now += HOUR / 2;

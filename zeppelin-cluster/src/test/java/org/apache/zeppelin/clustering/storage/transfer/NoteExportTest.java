@@ -46,11 +46,15 @@ public class NoteExportTest {
   }
 
   private void restart() {
+    restart(notes::read);
+  }
+
+  private void restart(NoteExport.Texts texts) {
     copies =
         new NoteExport(
             notes.metadata,
             new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles()),
-            notes::read,
+            texts,
             nanos::get,
             () -> TimeUnit.DAYS.toMillis(20_000) + TimeUnit.NANOSECONDS.toMillis(nanos.get()));
   }
@@ -100,6 +104,21 @@ public class NoteExportTest {
       pass(30);
     }
     assertEquals(Map.of("/busy", "text 29"), plain());
+  }
+
+  @Test
+  public void aNoteThatFillsTheHeapDoesNotStopTheCopyOfOthers() throws IOException {
+    restart(
+        (noteId, pointer) -> {
+          if (noteId.equals("large")) {
+            throw new OutOfMemoryError("of the test");
+          }
+          return notes.read(noteId, pointer);
+        });
+    notes.save("large", "/large", "one");
+    notes.save("small", "/small", "two");
+    pass(60);
+    assertEquals(Map.of("/small", "two"), plain());
   }
 
   @Test
