@@ -10,10 +10,15 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +94,18 @@ public class BackupIT {
     Files.delete(second.resolve("n1/conf/helium.json"));
     String files = "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
     try (RealCluster cluster =
-        RealCluster.up(second, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", files)) {
+        RealCluster.up(
+            second,
+            1,
+            C_LOCALE,
+            "--set",
+            OWN,
+            "--set",
+            KEY,
+            "--set",
+            files,
+            "--set",
+            "zeppelin.cluster.import.max.bytes=1000000")) {
       cluster.awaitOnline(1);
       cluster.await("the same paths", () -> paths(cluster), paths::equals);
       // Before anything opens the notes.
@@ -105,6 +121,7 @@ public class BackupIT {
       assertEquals(content, content(cluster));
 
       restoreOneNote(cluster, second, backup);
+      importMoreThanTheHeap(cluster);
       assertEquals(paths, paths(cluster));
       assertEquals(content, content(cluster));
     }
@@ -160,6 +177,19 @@ public class BackupIT {
             "--url",
             cluster.url(1));
     assertTrue(output, output.contains("added /Top 5% users (" + id + ")"));
+  }
+
+  private static void importMoreThanTheHeap(RealCluster cluster) throws Exception {
+    List<byte[]> mebibytes = Collections.nCopies(600, new byte[1 << 20]);
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(cluster.url(1) + "/api/cluster/import"))
+            .version(HttpClient.Version.HTTP_1_1)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofByteArrays(mebibytes))
+            .build();
+    String answer =
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    assertTrue(answer, answer.contains("The file is larger than 1000000 bytes"));
   }
 
   private void restoreDamaged(Path backup) throws Exception {

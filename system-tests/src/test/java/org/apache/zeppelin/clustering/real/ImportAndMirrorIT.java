@@ -253,6 +253,10 @@ public class ImportAndMirrorIT {
   public void restoreOfAFolderAddsTheRemovedNoteAndKeepsTheNewerOne() throws Exception {
     String id = bob.note(2, "pay/gone", "%sample echo gone");
     String newer = bob.note(2, "pay/newer", "%sample echo old");
+    JsonElement narrowed = bob.get(2, "/notebook/" + newer + "/permissions");
+    JsonObject wide = new Gson().fromJson(narrowed.toString(), JsonObject.class);
+    wide.getAsJsonArray("readers").add("ann");
+    bob.put(2, "/notebook/" + newer + "/permissions", wide);
     bob.post(2, "/notebook/cron/" + id, Map.of("cron", "0 0 3 29 2 ?", "releaseResource", false));
     JsonElement permissions = bob.get(1, "/notebook/" + id + "/permissions");
     String backup = FOLDER.newFolder().toString();
@@ -261,6 +265,7 @@ public class ImportAndMirrorIT {
     ann.post(1, "/cluster/backup", Map.of("directory", backup));
     bob.delete(2, "/notebook/" + id);
     bob.paragraph(2, newer, "%sample echo later");
+    bob.put(2, "/notebook/" + newer + "/permissions", narrowed);
     Map<String, String> dryRun =
         Map.of("id", id, "path", "/pay/gone", "text", note(id, ""), "dryRun", "true");
     awaitText(() -> ann.post(1, "/cluster/import", dryRun), "added");
@@ -277,6 +282,8 @@ public class ImportAndMirrorIT {
         ann.post(
             1, "/cluster/restore", Map.of("directory", backup, "only", newer, "replace", true)),
         "updated");
+    assertFalse(bob.get(2, "/notebook/" + newer).toString().contains("echo later"));
+    assertEquals(narrowed, bob.get(2, "/notebook/" + newer + "/permissions"));
   }
 
   @Test

@@ -143,4 +143,13 @@ public class ClusterActionsTest {
     assertThrows(IllegalArgumentException.class, () -> backUp(""));
     assertEquals(List.of(Path.of("/backup")), backups);
   }
+
+  @Test
+  public void aLargeRequestIsRefusedBeforeItIsParsed() {
+    byte[] cut = new byte[actions.maxBodyBytes() + 1];
+    assertEquals(
+        ClusterActions.tooLarge(100),
+        assertThrows(IllegalArgumentException.class, () -> actions.importNote(cut, "ann"))
+            .getMessage());
+  }
 }

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -569,5 +570,14 @@ public class GitMirrorTest {
     String failure = mirror.state().failure();
     assertTrue(failure, failure.contains("*** expired"));
     assertFalse(failure, failure.contains("s3cret"));
+  }
+
+  /** Without the timeout of the settings, the round never ends. */
+  @Test
+  public void aSilentRemoteFailsTheRound() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+      mirror("http://127.0.0.1:" + silent.getLocalPort() + "/notes", Optional.empty()).run("a");
+    }
+    assertEquals(1, mirror.state().failures());
   }
 }

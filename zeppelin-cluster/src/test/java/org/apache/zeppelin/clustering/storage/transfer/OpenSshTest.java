@@ -70,4 +70,14 @@ public class OpenSshTest {
   public void aRemoteThatStopsReadingTimesOut() {
     assertTimesOut("git receive-pack --advertise-refs r; exec sleep 60");
   }
+
+  @Test
+  public void sshGetsTheTimeout() throws Exception {
+    push("echo \"$*\" >arguments; exec git receive-pack r", 47);
+    String arguments = Files.readString(folder.getRoot().toPath().resolve("arguments"));
+    for (String option :
+        List.of("ConnectTimeout=47", "ServerAliveInterval=47", "ServerAliveCountMax=1")) {
+      assertTrue(arguments, arguments.contains("-o" + option + " "));
+    }
+  }
 }
