@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -162,7 +163,7 @@ final class ImportCommand extends ClusterCommand {
         Json permissions = note.permissions.get().get(note.id);
         request =
             request.with("backup", Json.object("text", text).with("permissions", permissions));
-        if (!permissions.isAbsent() && !replace) {
+        if (!replace && (!permissions.isAbsent() || isInCopy(note.file))) {
           String effect =
               client.post("import", request.with("dryRun", "true")).body().get("result").text();
           if (effect.equals("updated")) {
@@ -190,6 +191,15 @@ final class ImportCommand extends ClusterCommand {
       failures.put(note.name, e.getMessage());
     }
     return "failed";
+  }
+
+  /**
+   * A backup and the plain copy have the marker. A clone of the mirror, which people edit, has
+   * none.
+   */
+  private static boolean isInCopy(Path file) throws IOException {
+    return Stream.iterate(file.toRealPath().getParent(), Objects::nonNull, Path::getParent)
+        .anyMatch(folder -> Files.exists(folder.resolve(NoteFiles.COPY_OF)));
   }
 
   /** Like Zeppelin, this follows links and skips hidden files. */

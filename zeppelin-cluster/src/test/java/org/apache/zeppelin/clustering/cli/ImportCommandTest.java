@@ -167,6 +167,30 @@ public class ImportCommandTest {
   }
 
   @Test
+  public void aBackupWithoutItsConfResetsAChangedNoteOnlyOnRequest() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "{\"result\":\"updated\",\"backup\":true}");
+    write("moved/team/pay_A.zpln", "{}");
+    write("moved/.note-paths.json", "{}");
+    Path marker = write("moved/.copy-of", "store");
+    for (String directory : List.of("", "/moved", "/moved/team")) {
+      assertEquals(directory, ExitStatus.PROBLEM, run(directory));
+      assertEquals("true", last().get("dryRun").text());
+    }
+    assertTrue(out.toString(), out.toString().contains("Use --replace"));
+    assertEquals(
+        ExitStatus.OK,
+        Main.commandLine()
+            .execute("import", folder.getRoot() + "/moved", "--replace", "--url", server.url()));
+    assertEquals("false", last().get("dryRun").text());
+
+    // A clone of the mirror has only the paths.
+    Files.delete(marker);
+    assertEquals(ExitStatus.OK, run("/moved"));
+    assertEquals("false", last().get("dryRun").text());
+  }
+
+  @Test
   public void anEarlierReleaseGetsNoBackup() throws IOException {
     server.close();
     server = new FakeServer().on("POST import", "null");
