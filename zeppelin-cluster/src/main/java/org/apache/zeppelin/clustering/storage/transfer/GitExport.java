@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.storage.transfer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.primitives.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,6 +64,7 @@ final class GitExport {
   private final DurableFiles disk = new DurableFiles();
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Long> lastMillis = new HashMap<>();
+  private final Map<String, ObjectId> newest = new HashMap<>();
   private final Set<Path> changedFolders = new HashSet<>();
 
   /** The checksums of the files of this history, by their names in .git. */
@@ -143,7 +145,13 @@ final class GitExport {
   void add(String file, StoredRevision name, byte[] text) throws IOException {
     // The revisions of a note keep their order if the clocks of its owners differ.
     long position = lastMillis.merge(file, name.getTimeMillis(), Math::max);
-    changes.add(new Change(file, name, store(Constants.OBJ_BLOB, text), position));
+    ObjectId blob = store(Constants.OBJ_BLOB, text);
+    if (blob.equals(newest.get(file))) {
+      // Two revisions can differ only in JSON escapes. Git lists a commit only for changed files.
+      blob = store(Constants.OBJ_BLOB, Bytes.concat(text, new byte[] {'\n'}));
+    }
+    newest.put(file, blob);
+    changes.add(new Change(file, name, blob, position));
   }
 
   /**
@@ -173,9 +181,13 @@ final class GitExport {
           changed.addTree(commit.getParent(0).getTree());
         }
         StoredRevision name =
-            new StoredRevision()
-                .setMessage(commit.getFullMessage())
-                .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime()));
+            RevisionHeader.read(commit)
+                .orElseGet(
+                    () ->
+                        new StoredRevision()
+                            .setId(commit.name())
+                            .setMessage(commit.getFullMessage())
+                            .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime())));
         while (changed.next()) {
           String file = changed.getPathString();
           try (InputStream text = from.open(changed.getObjectId(0)).openStream()) {
@@ -195,7 +207,6 @@ final class GitExport {
   Map<String, String> finish(boolean whole) throws IOException {
     changes.sort(Comparator.comparingLong(change -> change.position));
     Folder root = new Folder();
-    Map<String, ObjectId> newest = new HashMap<>();
     ObjectId head = null;
     for (Change change : changes) {
       PersonIdent author = new PersonIdent("Zeppelin", "", change.name.getTimeMillis(), 0);
@@ -205,8 +216,7 @@ final class GitExport {
       commit.setAuthor(author);
       commit.setCommitter(author);
       commit.setMessage(change.name.getMessage());
-      head = store(Constants.OBJ_COMMIT, commit.build());
-      newest.put(change.file, change.text);
+      head = store(Constants.OBJ_COMMIT, RevisionHeader.add(commit.build(), change.name));
     }
     for (Path folder : changedFolders) {
       disk.flushNames(folder);

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.storage.transfer.RevisionHeader;
 import org.eclipse.jgit.errors.CorruptObjectException;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
 import org.eclipse.jgit.errors.MissingObjectException;
@@ -90,16 +91,19 @@ public final class GitHistory implements AutoCloseable {
 
   /** The text of a note in a commit. */
   static final class Version {
+    private final String id;
     private final ObjectId commit;
     private final ObjectId text;
 
-    Version(ObjectId commit, ObjectId text) {
+    Version(String id, ObjectId commit, ObjectId text) {
+      this.id = id;
       this.commit = commit;
       this.text = text;
     }
 
+    /** The id that a backup has recorded, or else that of the commit. */
     String id() {
-      return commit.name();
+      return id;
     }
   }
 
@@ -157,7 +161,6 @@ public final class GitHistory implements AutoCloseable {
     }
     if (repository != null) {
       try (RevWalk walk = new RevWalk(repository)) {
-        walk.setRetainBody(false);
         for (RevCommit commit : newestFirst(commits(walk))) {
           List<ObjectId> before = new ArrayList<>();
           // A damaged parent has no tree.
@@ -165,7 +168,7 @@ public final class GitHistory implements AutoCloseable {
               .map(RevCommit::getTree)
               .filter(Objects::nonNull)
               .forEach(before::add);
-          addChanges(walk.getObjectReader(), commit.copy(), commit.getTree(), before);
+          addChanges(walk.getObjectReader(), commit, commit.getTree(), before);
         }
       }
     }
@@ -341,7 +344,7 @@ public final class GitHistory implements AutoCloseable {
    * @param before the same folder in the parents
    */
   private void addChanges(
-      ObjectReader objects, ObjectId commit, ObjectId tree, List<ObjectId> before)
+      ObjectReader objects, RevCommit commit, ObjectId tree, List<ObjectId> before)
       throws IOException {
     try (TreeWalk files = new TreeWalk(objects)) {
       if (!add(files, tree)) {
@@ -363,7 +366,8 @@ public final class GitHistory implements AutoCloseable {
         if (changed && files.getFileMode(0) == FileMode.TREE) {
           addChanges(objects, commit, files.getObjectId(0), folders);
         } else if (changed && files.getNameString().endsWith(NOTE_FILE)) {
-          addVersion(files.getNameString(), new Version(commit, files.getObjectId(0)));
+          String id = RevisionHeader.read(commit).map(StoredRevision::getId).orElse(commit.name());
+          addVersion(files.getNameString(), new Version(id, commit.copy(), files.getObjectId(0)));
         }
       }
     } catch (CorruptObjectException | RuntimeException e) {
@@ -398,10 +402,13 @@ public final class GitHistory implements AutoCloseable {
   StoredRevision revision(Version version) throws IOException {
     try (RevWalk commits = new RevWalk(repository)) {
       RevCommit commit = commits.parseCommit(version.commit);
-      return new StoredRevision()
-          .setId(version.id())
-          .setMessage(commit.getShortMessage())
-          .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime()));
+      return RevisionHeader.read(commit)
+          .orElseGet(
+              () ->
+                  new StoredRevision()
+                      .setId(version.id())
+                      .setMessage(commit.getShortMessage())
+                      .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime())));
     }
   }
 

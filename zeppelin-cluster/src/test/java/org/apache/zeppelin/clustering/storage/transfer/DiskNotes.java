@@ -55,7 +55,11 @@ final class DiskNotes {
     List<StoredRevision> list = revisions.computeIfAbsent(noteId, id -> new ArrayList<>());
     list.add(
         new StoredRevision(
-            "r" + number, message, millis, pointers.get(noteId).getNote(), List.of()));
+            String.format("%040x", number),
+            message,
+            millis,
+            pointers.get(noteId).getNote(),
+            List.of()));
     SegmentPointer segment = write(noteId, Codec.encode(new StoredRevisions(list)));
     pointers.get(noteId).setRevisions(segment);
     return commit(noteId, segment);

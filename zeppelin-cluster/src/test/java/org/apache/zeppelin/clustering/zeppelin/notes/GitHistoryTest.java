@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.storage.transfer.BackupHistory;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectChecker;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.PersonIdent;
@@ -86,6 +88,64 @@ public class GitHistoryTest {
     StoredRevision revision = history.revision(history.versions("n1").get(0));
     assertEquals(first.getName(), revision.getId());
     assertEquals(first.getCommitTime() * 1000L, revision.getTimeMillis());
+  }
+
+  private static StoredRevision name(String digit, String message, long millis) {
+    return new StoredRevision().setId(digit.repeat(40)).setMessage(message).setTimeMillis(millis);
+  }
+
+  private static List<StoredRevision> names(Path notebook) throws IOException {
+    List<StoredRevision> names = new ArrayList<>();
+    try (GitHistory read = new GitHistory(Optional.of(notebook), StandardCharsets.UTF_8)) {
+      read.open();
+      for (GitHistory.Version version : read.versions("n1")) {
+        StoredRevision name = read.revision(version);
+        assertEquals("an interrupted import continues by this id", name.getId(), version.id());
+        names.add(name);
+      }
+    }
+    return names;
+  }
+
+  @Test
+  public void theRevisionsOfABackupKeepTheirIdsMessagesAndTimes() throws Exception {
+    List<StoredRevision> names =
+        List.of(
+            name("a", "\nzwölf\n日本\n\nmore\n", 5_001),
+            name("b", "", 2_002),
+            name("c", "last", 7_003));
+    Path backup = temporary.newFolder().toPath();
+    BackupHistory.write(backup, names, "1", "2", "3");
+    assertEquals(names, names(backup));
+    try (Git plain = Git.open(backup.toFile())) {
+      RevCommit last = plain.log().call().iterator().next();
+      new ObjectChecker().checkCommit(last.getRawBuffer());
+      assertEquals("last", last.getShortMessage());
+    }
+
+    Path renamed = temporary.newFolder().toPath();
+    BackupHistory.rename(backup, renamed);
+    assertEquals(names, names(renamed));
+  }
+
+  @Test
+  public void aBackupKeepsRevisionsThatDifferOnlyInEscapes() throws IOException {
+    List<StoredRevision> names = List.of(name("a", "1", 1), name("b", "2", 2), name("c", "3", 3));
+    Path backup = temporary.newFolder().toPath();
+    BackupHistory.write(backup, names, "\"ü\"", "\"\\u00fc\"", "\"ü\"");
+    assertEquals(names, names(backup));
+  }
+
+  /** Earlier releases have written such commits to their backups. */
+  @Test
+  public void aCommitWithoutTheHeaderKeepsItsIdWhateverItsMessageSays() throws IOException {
+    ObjectId commit = insert("zeppelin-revision " + "a".repeat(40) + " 1\n");
+    setHead(commit.name());
+    assertEquals(commit.name(), names(folder).get(0).getId());
+
+    Path renamed = temporary.newFolder().toPath();
+    BackupHistory.rename(folder, renamed);
+    assertEquals(commit.name(), names(renamed).get(0).getId());
   }
 
   @Test

@@ -475,7 +475,7 @@ public class NoteImportTest {
     List<GitHistory.Version> versions = new ArrayList<>();
     for (int i = 0; i < number; i++) {
       ObjectId id = ObjectId.fromString(String.format("%040x", i));
-      versions.add(new GitHistory.Version(id, id));
+      versions.add(new GitHistory.Version(id.name(), id, id));
     }
     return versions;
   }
