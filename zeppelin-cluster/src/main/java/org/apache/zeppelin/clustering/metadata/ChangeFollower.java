@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangeFollower {
 
+  /** The time between runs without changes. */
+  public static final long IDLE_MILLIS = 60_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
 
   private final Metadata metadata;
@@ -48,7 +51,7 @@ public final class ChangeFollower {
   public void start(long delayMillis) {
     DaemonThreads.offer(executor, this::run, delayMillis, TimeUnit.MILLISECONDS);
     // A full heap can drop a scheduled run, but does not end a periodic task.
-    DaemonThreads.repeat(executor, this::run, 1, 1, TimeUnit.MINUTES);
+    DaemonThreads.repeat(executor, this::run, IDLE_MILLIS, IDLE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Asks for a run, for a reason that is not in the log. Does not block. */

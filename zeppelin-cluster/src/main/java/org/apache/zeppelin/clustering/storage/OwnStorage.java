@@ -170,16 +170,14 @@ public final class OwnStorage implements AutoCloseable {
     ChangeFollower follower = new ChangeFollower(metadata, timer, PERIOD_MILLIS, duties::run);
     repair.onRecheck(follower::wake);
     follower.start(0);
-    DaemonThreads.repeat(
-        scrubTimer,
-        () -> {
-          folding.run();
-          scrub.run();
-        },
-        PERIOD_MILLIS,
-        PERIOD_MILLIS,
-        TimeUnit.MILLISECONDS);
+    new ChangeFollower(metadata, scrubTimer, PERIOD_MILLIS, this::foldAndScrub)
+        .start(PERIOD_MILLIS);
     copies.ifPresent(NoteExport::start);
+  }
+
+  private boolean foldAndScrub() {
+    boolean folded = folding.run();
+    return scrub.run() && folded;
   }
 
   /** Handles the calls of other servers. */
@@ -408,23 +406,23 @@ public final class OwnStorage implements AutoCloseable {
 
   /** Starts the scheduled backups, if the settings name a directory, and publishes their state. */
   public void startBackups(CredentialsFile credentials) {
-    Runnable publish =
-        () -> BackupReport.publish(metadata, schedule.map(own -> own.report(metadata.serverId())));
     BackupSchedule.Writer writer =
         directory -> {
           // The first backup can take long, or hang.
-          publish.run();
+          publishBackups();
           return backUp(directory, credentials);
         };
-    DaemonThreads.repeat(
-        backupTimer,
-        () -> {
-          schedule.ifPresent(own -> own.run(writer));
-          publish.run();
-        },
-        0,
-        PERIOD_MILLIS,
-        TimeUnit.MILLISECONDS);
+    new ChangeFollower(metadata, backupTimer, PERIOD_MILLIS, () -> backUpIfDue(writer)).start(0);
+  }
+
+  private boolean backUpIfDue(BackupSchedule.Writer writer) {
+    schedule.ifPresent(own -> own.run(writer));
+    return publishBackups()
+        && schedule.map(own -> own.canWait(ChangeFollower.IDLE_MILLIS)).orElse(true);
+  }
+
+  private boolean publishBackups() {
+    return BackupReport.publish(metadata, schedule.map(own -> own.report(metadata.serverId())));
   }
 
   /** Servers can share a directory, and a restored cluster must keep the former backups. */

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread calls {@link #run}; any thread may call {@link #admits}.
  */
-final class PatchFolding implements Runnable {
+final class PatchFolding {
   private static final Logger LOG = LoggerFactory.getLogger(PatchFolding.class);
 
   /** Leaves room for the saves that arrive before the fold. */
@@ -31,6 +32,9 @@ final class PatchFolding implements Runnable {
 
   /** Bounds the metadata while folds fail, as on full disks. */
   static final int MAX_NOTES = 1_000;
+
+  /** Fewer failures are usual when the leader changes. */
+  private static final int LASTING_FAILURES = 3;
 
   private final Metadata metadata;
   private final NoteTexts texts;
@@ -44,6 +48,12 @@ final class PatchFolding implements Runnable {
 
   /** The notes with a patch in {@link #seen}. */
   private final Set<String> patched = new LinkedHashSet<>();
+
+  /** Those of {@link #patched} whose last fold has failed. */
+  private final Set<String> failed = new HashSet<>();
+
+  /** Counted since {@link #failed} was last empty. */
+  private long failures;
 
   private MetadataView seen;
   private volatile boolean full;
@@ -61,8 +71,8 @@ final class PatchFolding implements Runnable {
     return view.format().number() >= Format.PATCHES && (!full || length(view, noteId) > 0);
   }
 
-  @Override
-  public void run() {
+  /** Returns true if only a change of the log calls for another run. */
+  boolean run() {
     MetadataView view = metadata.local();
     for (String noteId : view.changedSince(seen, Keys.CONTENT_PREFIX)) {
       if (length(view, noteId) > 0) {
@@ -74,19 +84,24 @@ final class PatchFolding implements Runnable {
     claims.entrySet().removeIf(each -> hasEnded(view, each.getKey(), each.getValue()));
     seen = view;
     full = patched.size() >= MAX_NOTES;
+    failed.retainAll(patched);
+    boolean finished = true;
     for (String noteId : List.copyOf(patched)) {
       long claim = view.version(Keys.note(noteId));
       boolean due =
           claim == 0
-              ? metadata.status().leading() && (patched.size() > MAX_NOTES / 2 || allOnline())
+              ? patched.size() > MAX_NOTES / 2 || allOnline()
               : claims.getOrDefault(noteId, 0L) == claim && length(view, noteId) > LONG_BYTES;
-      if (due && !fold(noteId, claim)) {
+      // Also on a follower, because it can become the leader.
+      finished &= !due;
+      if (due && (claim != 0 || metadata.status().leading()) && !fold(noteId, claim)) {
         // The cause usually holds for all notes. If not, the others come first in the next run.
         patched.remove(noteId);
         patched.add(noteId);
-        return;
+        return false;
       }
     }
+    return finished;
   }
 
   /**
@@ -96,6 +111,7 @@ final class PatchFolding implements Runnable {
   private boolean allOnline() {
     MetadataView view = metadata.local();
     Set<String> missing = new Replicas(view.get(Keys.NOTE_STORE).orElseThrow()).servers();
+    missing.addAll(metadata.status().servers());
     view.sessions().forEach(session -> missing.remove(session.getOwner()));
     return missing.isEmpty();
   }
@@ -119,9 +135,18 @@ final class PatchFolding implements Runnable {
               texts.fold(noteId, claim, last);
             }
           });
+      failed.remove(noteId);
       return true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       LOG.debug("Patch not folded note={}", noteId, e);
+      failures = failed.isEmpty() ? 1 : failures + 1;
+      failed.add(noteId);
+      if (failures == LASTING_FAILURES) {
+        LOG.warn(
+            "Saved changes not moved from the metadata to files, retrying note={} reason={}",
+            noteId,
+            e.getMessage());
+      }
       if (claim != 0) {
         // Each attempt of an owner leaves another segment behind, so wait for its next save.
         claims.remove(noteId, claim);

@@ -22,13 +22,15 @@ import org.slf4j.LoggerFactory;
  * Compares each needed segment on this server with its checksum once in 30 days, so that a damaged
  * one is replaced while other servers have it. Finds deleted files, too.
  *
- * <p>One thread calls {@link #run} every second. It looks at one note, and reads 4 MiB on average.
+ * <p>One thread calls {@link #run} every second during a round of all notes. It looks at one note,
+ * and reads 4 MiB on average. The next round begins when the log has advanced, or after an hour.
  */
-final class SegmentScrub implements Runnable {
+final class SegmentScrub {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentScrub.class);
 
   private static final long PERIOD_MILLIS = TimeUnit.DAYS.toMillis(30);
+  private static final long ROUND_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long BYTES_PER_RUN = 4 << 20;
 
   /** After this many notes, one that needed a repair is looked at again. */
@@ -49,6 +51,10 @@ final class SegmentScrub implements Runnable {
   private final Set<String> repaired = new LinkedHashSet<>();
 
   private int looked;
+
+  // The log index and the time at which the last round began.
+  private long roundIndex = -1;
+  private long roundMillis;
 
   /** The segments of the present note that are to be read. */
   private final Deque<SegmentRef> due = new ArrayDeque<>();
@@ -72,10 +78,13 @@ final class SegmentScrub implements Runnable {
     this.wallMillis = wallMillis;
   }
 
-  @Override
-  public void run() {
+  /** Returns true if nothing was due. */
+  boolean run() {
     if (!disk.isOpen()) {
-      return;
+      return false;
+    }
+    if (isBetweenRounds()) {
+      return true;
     }
     allowance = Math.min(allowance + BYTES_PER_RUN, BYTES_PER_RUN);
     try {
@@ -89,6 +98,15 @@ final class SegmentScrub implements Runnable {
     } catch (IOException e) {
       LOG.warn("Segment not checked, trying again later note={}", noteId, e);
     }
+    return false;
+  }
+
+  private boolean isBetweenRounds() {
+    return notes.isEmpty()
+        && due.isEmpty()
+        && repaired.isEmpty()
+        && metadata.get().index() == roundIndex
+        && Math.abs(wallMillis.getAsLong() - roundMillis) < ROUND_MILLIS;
   }
 
   /** Selects the segments of the next note that are due. */
@@ -96,6 +114,8 @@ final class SegmentScrub implements Runnable {
     MetadataView view = metadata.get();
     if (notes.isEmpty()) {
       notes.addAll(view.versions(Keys.CONTENT_PREFIX).keySet());
+      roundIndex = view.index();
+      roundMillis = wallMillis.getAsLong();
     }
     if (++looked % NOTES_UNTIL_REPEAT == 0 && !repaired.isEmpty()) {
       noteId = repaired.iterator().next();

@@ -11,7 +11,11 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.util.List;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -134,6 +138,50 @@ public class PatchFoldingTest {
     assertTrue(pointer().isSetPatch());
     log.commit(Commands.open("session", "a"));
     assertFolds();
+  }
+
+  @Test
+  public void theLeaderWaitsForAListenerThatStops() throws IOException {
+    upgradeAndPatch();
+    when(status.servers()).thenReturn(List.of("a", "listener"));
+    log.commit(Commands.open("session", "a"));
+    log.remove(Keys.note(NOTE));
+    assertTrue(folding.run());
+    assertTrue(pointer().isSetPatch());
+    log.commit(Commands.open("other", "listener"));
+    assertFolds();
+  }
+
+  @Test
+  public void aFollowerIsNotFinishedWhileAFoldIsDue() throws IOException {
+    upgradeAndPatch();
+    log.commit(Commands.open("session", "a"));
+    when(status.leading()).thenReturn(false);
+    assertTrue(folding.run());
+    log.remove(Keys.note(NOTE));
+    assertFalse(folding.run());
+    assertTrue(pointer().isSetPatch());
+    when(status.leading()).thenReturn(true);
+    assertFolds();
+    assertTrue(folding.run());
+  }
+
+  @Test
+  public void aLastingFailureIsRetriedWithOneWarning() throws IOException {
+    upgradeAndPatch();
+    log.commit(Commands.open("session", "a"));
+    log.put(Keys.content(".invalid"), EntryValue.content(pointer()));
+    StringWriter lines = new StringWriter();
+    WriterAppender appender = new WriterAppender(new SimpleLayout(), lines);
+    Logger.getLogger(PatchFolding.class).addAppender(appender);
+    try {
+      for (int i = 0; i < 10; i++) {
+        assertFalse(folding.run());
+      }
+    } finally {
+      Logger.getLogger(PatchFolding.class).removeAppender(appender);
+    }
+    assertEquals(1, lines.toString().lines().filter(line -> line.startsWith("WARN")).count());
   }
 
   @Test

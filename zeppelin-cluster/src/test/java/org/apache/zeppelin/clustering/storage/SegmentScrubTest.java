@@ -169,6 +169,22 @@ public class SegmentScrubTest {
   }
 
   @Test
+  public void theNextRoundWaitsForAChangeOrAnHour() throws Exception {
+    Path file = add("a", text("text"));
+    assertFalse(scrub.run());
+    assertTrue(scrub.run());
+    add("b", text("text"));
+    assertFalse(scrub.run());
+    assertFalse(scrub.run());
+    Files.delete(file);
+    assertTrue(scrub.run());
+    nowMillis += TimeUnit.HOURS.toMillis(1);
+    assertFalse(scrub.run());
+    repair.run(servers.metadata());
+    assertTrue(Files.exists(file));
+  }
+
+  @Test
   public void aDeletedFileIsReplaced() throws Exception {
     Path file = add("n", text("text"));
     Files.delete(file);

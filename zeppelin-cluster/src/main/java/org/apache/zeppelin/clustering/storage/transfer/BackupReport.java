@@ -60,13 +60,14 @@ public final class BackupReport {
    * again.
    *
    * @param report empty if this server has no schedule
+   * @return true if the metadata had the report already
    */
-  public static void publish(Metadata metadata, Optional<BackupReport> report) {
+  public static boolean publish(Metadata metadata, Optional<BackupReport> report) {
     String key = PREFIX + metadata.serverId();
     Optional<EntryValue> value = report.map(BackupReport::value);
     Optional<Entry> present = metadata.local().get(key);
     if (value.equals(present.map(Entry::getValue))) {
-      return;
+      return true;
     }
     long version = EntryCommands.version(present);
     List<Command> commands = new ArrayList<>();
@@ -87,6 +88,7 @@ public final class BackupReport {
     } catch (MetadataException e) {
       LOG.debug("State of the backups not published", e);
     }
+    return false;
   }
 
   private EntryValue value() {

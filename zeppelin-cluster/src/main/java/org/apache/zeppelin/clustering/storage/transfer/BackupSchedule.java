@@ -88,6 +88,11 @@ public final class BackupSchedule {
     }
   }
 
+  /** Returns true if no backup is due within this time. */
+  public boolean canWait(long millis) {
+    return dueMillis - wallMillis.getAsLong() > millis;
+  }
+
   private static String sentence(List<String> lacks) {
     return lacks.isEmpty() ? "" : "The last backup lacks data: " + lacks.get(0);
   }

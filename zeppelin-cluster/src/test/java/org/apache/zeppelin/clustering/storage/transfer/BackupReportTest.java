@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.storage.transfer;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
@@ -64,6 +66,13 @@ public class BackupReportTest {
     publish("a:1", 1_000, "");
     publish("a:1", 1_000, "");
     verify(metadata, times(1)).commit(any());
+  }
+
+  @Test
+  public void aReportIsFinishedWhenTheMetadataHasIt() {
+    publish("a:1", 1_000, "");
+    assertFalse(BackupReport.publish(metadata, Optional.empty()));
+    assertTrue(BackupReport.publish(metadata, Optional.empty()));
   }
 
   @Test

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.storage.transfer;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +73,15 @@ public class BackupScheduleTest {
     schedule.run(this::write);
     assertEquals(List.of(), written);
     assertEquals("Java heap space", schedule.report("a").failure());
+  }
+
+  @Test
+  public void theScheduleWaitsOnlyUntilTheNextBackup() {
+    BackupSchedule schedule = schedule();
+    assertFalse(schedule.canWait(1));
+    schedule.run(this::write);
+    assertTrue(schedule.canWait(HOUR - 1));
+    assertFalse(schedule.canWait(HOUR));
   }
 
   @Test
