@@ -202,3 +202,30 @@ scenario('a draft that the script has saved can be taken back', (world, tab) => 
   world.settle();
   assert.equal(world.texts()[0], 'x');
 });
+
+for (const ended of [0, 1]) {
+  scenario(`an unsaved run is not repeated if ${ended} processes end with its owner`, (world, tab) => {
+    const {owner} = world;
+    tab.run('n1', 'first');
+    world.settle();
+    tab.type('n1', 'mine');
+    tab.run('n1', 'second');
+    world.serve(tab.connection);
+    assert.deepEqual([owner.runs.length, owner.disk.includes('mine')], [2, false]);
+    owner.process += ended;
+    owner.crash();
+    world.settle();
+    assert.deepEqual([world.texts()[0], owner.runs.length, owner.doubted.length, tab.told], ['mine', 2, ended, []]);
+  });
+}
+
+scenario('a run that has waited for a majority does not need its witness', (world, tab) => {
+  tab.run('n1', 'first');
+  world.settle();
+  world.owner.majority = false;
+  tab.run('n1', 'second');
+  world.pass(4);
+  world.owner.process++;
+  world.settle();
+  assert.deepEqual([world.owner.runs.length, world.owner.doubted], [2, []]);
+});

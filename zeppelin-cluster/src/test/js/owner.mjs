@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model of the server's side: PageTurns, PageLedger, and Zeppelin's handling of a message. */
+/* A model of the server's side: PageTurns, PageLedger, PageRun, and Zeppelin's handling of a message. */
 
 import assert from 'node:assert/strict';
 import {applyPatch, digest} from './script.mjs';
@@ -20,6 +20,11 @@ export class Owner {
     this.viewers = new Set();
     this.unsaved = [];
     this.runs = [];
+    this.process = 1;
+    /** The ids of the runs that processes have accepted. */
+    this.accepted = new Set();
+    /** The runs that have ended with an error, because their witness is gone. */
+    this.doubted = [];
     this.ids = 2;
     this.majority = true;
     this.diskWorks = true;
@@ -103,10 +108,22 @@ export class Owner {
     const finish = this.change(op, data, paragraph, connection);
     assert.ok(!paragraph || !rest[3] || rest[3] === digest(paragraph.text), 'the digest afterwards');
     this.numbers[page] = number;
-    if (op !== 'PATCH_PARAGRAPH' && !this.save()) {
+    const [first, witness] = rest[4]?.slice(1).split(/[:,]/) ?? [];
+    const witnessed = witness === String(this.process);
+    if (op !== 'PATCH_PARAGRAPH' && !witnessed && !this.save()) {
       this.numbers[page] = op === 'RUN_PARAGRAPH' ? last : number;
       send('ERROR_INFO', {info: 'No disk'});
       return tell(op === 'RUN_PARAGRAPH' ? 'again' : 'failed', {reason: 'No disk'});
+    }
+    if (op === 'RUN_PARAGRAPH') {
+      paragraph.dateStarted = `${page} ${number}`;
+      if (!witnessed) {
+        tell('witness', {text: String(this.process)});
+        (witness && Number(first) !== number ? this.doubted : this.runs).push(data);
+      } else if (!this.accepted.has(`${witness} ${page} ${first}`)) {
+        this.accepted.add(`${witness} ${page} ${first}`);
+        this.runs.push(data);
+      }
     }
     finish();
     tell('done');
@@ -140,12 +157,7 @@ export class Owner {
         return () => this.broadcast('PARAGRAPH_REMOVED', {id});
       default:
         paragraph.text = data.paragraph;
-        return () => {
-          if (op === 'RUN_PARAGRAPH') {
-            paragraph.dateStarted = String(this.runs.push(data));
-          }
-          this.broadcast('PARAGRAPH', {paragraph});
-        };
+        return () => this.broadcast('PARAGRAPH', {paragraph});
     }
   }
 }

@@ -24,6 +24,10 @@ const FAULTS = {
     down.push(...down.splice(random.below(down.length + 1)).filter((text) => text.includes('CLUSTER_REOPEN')));
     world.owner.crash();
   },
+  'crashes of the machine'(world, tab, random) {
+    world.owner.process++;
+    FAULTS.crashes(world, tab, random);
+  },
   'new owners': ({owner}) => owner.save() && owner.crash(),
   'no majority': ({owner}) => Object.assign(owner, {majority: !owner.majority}),
   'failed saves': ({owner}) => Object.assign(owner, {diskWorks: !owner.diskWorks}),
@@ -88,7 +92,11 @@ function simulate(world, random, fault, type) {
   }
   assert.deepEqual(owner.note.paragraphs.flatMap(({label}) => label ?? []).sort(), inserted.sort());
   assert.equal(new Set(owner.runs.map(({label}) => label)).size, owner.runs.length, 'a run is repeated');
-  assert.equal(owner.runs.length + told.filter((each) => each.includes('was not run')).length, runs);
+  const givenUp = told.filter((each) => each.includes('was not run'));
+  const ended = new Set([...owner.runs, ...owner.doubted].map(({label}) => label)).size + givenUp.length;
+  assert.ok(ended >= runs, 'a run is lost without a word');
+  assert.ok(ended - givenUp.filter((each) => each.includes('may have run')).length <= runs, 'a run is denied');
+  assert.ok(owner.process > 1 || owner.doubted.length === 0, 'a run is doubted although its witness lives');
   owner.runs.forEach(({paragraph, started}) => assert.equal(paragraph, started));
   return told;
 }

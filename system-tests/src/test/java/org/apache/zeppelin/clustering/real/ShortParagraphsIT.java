@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -29,7 +30,10 @@ public class ShortParagraphsIT {
   private static RealCluster cluster;
 
   /** The number of the page's last message. */
-  private int number = 1;
+  private int number;
+
+  private int round;
+  private final String name = UUID.randomUUID().toString().replace("-", "");
 
   private interface Action {
     void run() throws Exception;
@@ -137,12 +141,49 @@ public class ShortParagraphsIT {
 
   /** Sends a new text as the script of a page does, and waits until it is saved. */
   private void change(Browser page, String op, String id, String start) throws Exception {
-    number++;
+    transmit(page, op, id, start + number, nextRun(page));
+  }
+
+  /** What the script adds to each transmission of its next run. */
+  private String nextRun(Browser page) {
+    return "@"
+        + (number + 1)
+        + ":"
+        + page.heard("CLUSTER_RECEIPT").stream()
+            .filter(each -> each.get("outcome").getAsString().equals("witness"))
+            .map(each -> each.get("text").getAsString())
+            .reduce("", (earlier, later) -> later);
+  }
+
+  private void transmit(Browser page, String op, String id, String text, String run)
+      throws Exception {
     page.say(
         op,
-        json(Map.of("id", id, "paragraph", start + number, "config", Map.of(), "params", Map.of())),
-        "change page 1 " + number);
+        json(Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of())),
+        "change " + name + " " + round + " " + ++number + " " + run);
     awaitReceipt(page, "saved");
+  }
+
+  private Browser open(String note) throws Exception {
+    Browser page = Browser.connect(cluster, 1);
+    round = ++number;
+    page.say("GET_NOTE", json(Map.of("id", note)), "open " + name + " " + round + " " + number);
+    awaitReceipt(page, "done");
+    return page;
+  }
+
+  /** Returns the results of the note's first paragraph. */
+  private String run(Browser page, String note, String code, String run) throws Exception {
+    String id = cluster.paragraphIds(1, note).get(0);
+    int seen = page.statuses(id).size();
+    transmit(page, "RUN_PARAGRAPH", id, code, run);
+    cluster.await(
+        "the end of the run",
+        () -> page.statuses(id),
+        all ->
+            all.lastIndexOf("PENDING") >= seen
+                && List.of("FINISHED", "ERROR").contains(all.get(all.size() - 1)));
+    return cluster.paragraphOf(1, note, id).get("results").toString();
   }
 
   private static long commitsOfRun(Browser page, String id, Action start) throws Exception {
@@ -156,18 +197,63 @@ public class ShortParagraphsIT {
   }
 
   @Test
-  public void aPageWaitsForOneCommitUnlessItCouldRepeatCode() throws Exception {
+  public void aPageWaitsForOneCommit() throws Exception {
     String note = cluster.note(1, "commits", "%md first", "%md last");
     String id = cluster.paragraphIds(1, note).get(0);
-    try (Browser page = Browser.connect(cluster, 1)) {
-      page.say("GET_NOTE", json(Map.of("id", note)), "open page 1 1");
-      awaitReceipt(page, "done");
+    try (Browser page = open(note)) {
       assertEquals(1, commitsOf(() -> change(page, "COMMIT_PARAGRAPH", id, "%md ")));
       assertEquals(1, commitsOfRun(page, id, () -> page.run(id, "%md no receipt")));
       assertEquals(1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%md ")));
-      long ofCode =
-          commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo "));
-      assertTrue("the receipt of code has no commit of its own", ofCode >= 2);
+      assertEquals(
+          1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo ")));
+      long alone =
+          commitsOfRun(
+              page, id, () -> transmit(page, "RUN_PARAGRAPH", id, "%sample echo x", "@1:"));
+      assertTrue("code without a witness has begun before its commit", alone >= 2);
+    }
+  }
+
+  @Test
+  public void aRunBeforeItsCommitHasTheLatestCredentials() throws Exception {
+    String note = cluster.note(1, "secrets", "%md first", "%md last");
+    try (Browser page = open(note)) {
+      for (String user : List.of("ann", "bob", "eve")) {
+        cluster.put(
+            1, "/credential", Map.of("entity", "db", "username", user, "password", "secret"));
+        String result = run(page, note, "%sample credential db", nextRun(page));
+        assertTrue(result, result.contains("\"data\":\"" + user));
+      }
+    }
+  }
+
+  /** The page acts as if the note had lost the run together with its owner. */
+  @Test
+  public void aRepeatedRunIsExecutedByNoProcessAgain() throws Exception {
+    Path runs = FOLDER.getRoot().toPath().resolve("runs");
+    String code = "%sample append " + runs + " ran";
+    String note = cluster.note(1, "repeated", "%md first", "%md last");
+    String executed;
+    String lost;
+    String result;
+    try (Browser page = open(note)) {
+      run(page, note, "%sample echo names the witness", nextRun(page));
+      executed = nextRun(page);
+      result = run(page, note, code, executed);
+      lost = nextRun(page);
+      number++;
+    }
+    try (Browser page = open(note)) {
+      assertEquals(result, run(page, note, code, executed));
+      assertEquals(1, Files.readAllLines(runs).size());
+      run(page, note, code, lost);
+      assertEquals(2, Files.readAllLines(runs).size());
+
+      cluster.put(1, "/interpreter/setting/restart/sample", Map.of());
+      String doubt = run(page, note, code, lost);
+      assertTrue(doubt, doubt.contains("It may have run"));
+      assertEquals(2, Files.readAllLines(runs).size());
+      run(page, note, code, nextRun(page));
+      assertEquals(3, Files.readAllLines(runs).size());
     }
   }
 

@@ -89,6 +89,15 @@ public class TypingIT {
     typeAll(2);
   }
 
+  /** The later runs of the first page begin before their saves; those of the others do not. */
+  private static void findWitness() throws Exception {
+    Typist typist = ALL.get(0);
+    typist.run(0);
+    String box = "probe.box('" + typist.paragraphs.get(0) + "').textContent";
+    typist.await("the first run", () -> typist.ask(box), text -> text.contains("FINISHED"));
+    assertTrue(typist.ask("probe.log").contains("witness"));
+  }
+
   private static void typeAll(int words) throws Exception {
     for (Typist typist : ALL) {
       typist.type(words);
@@ -143,6 +152,7 @@ public class TypingIT {
   @Test
   public void ownerCrashes() throws Exception {
     seatAll(2, 1);
+    findWitness();
     repairs.add(() -> office.machine("start", 2));
     Office.typeDuring(pair, () -> office.machine("kill", 2));
     runAll();
@@ -173,12 +183,16 @@ public class TypingIT {
     cluster.run(1, "%sample pid").success();
     office.undrain(3);
     seatAll(3, 3);
+    findWitness();
     repairs.add(() -> office.machine("boot", 3));
     Office.typeDuring(pair, () -> office.machine("power-off", 3));
+    // Only the first change of each page goes to the lost machine.
+    singles.get(0).run();
     for (Typist typist : ALL) {
       typist.insertParagraph();
     }
-    runAll();
+    singles.get(1).run();
+    pair.get(0).run();
     finish(1);
     assertOneInsertionEach(1);
   }
@@ -194,6 +208,7 @@ public class TypingIT {
   @Test
   public void changesWaitForAMajority() throws Exception {
     seatAll(1, 1);
+    findWitness();
     Typist first = ALL.get(0);
     int end = first.count("probe.beats.cut") + 20;
     try {

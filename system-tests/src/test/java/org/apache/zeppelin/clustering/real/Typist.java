@@ -127,10 +127,14 @@ final class Typist implements AutoCloseable {
 
   /** Presses the button of the second paragraph. The cursor stays in the first. */
   void run() throws IOException, InterruptedException {
+    run(1);
+  }
+
+  void run(int paragraph) throws IOException, InterruptedException {
     browser.run(
         "probe.box(arguments[0]).querySelector('.icon-control-play, .anticon-play-circle')"
             + ".dispatchEvent(new MouseEvent('click')); return ''",
-        paragraphs.get(1));
+        paragraphs.get(paragraph));
   }
 
   void insertParagraph() throws IOException, InterruptedException {

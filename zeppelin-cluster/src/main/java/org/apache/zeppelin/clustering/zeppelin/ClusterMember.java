@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
@@ -514,6 +515,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   Browsers browsers() {
     return browsers;
+  }
+
+  Metadata metadata() {
+    return services.metadata();
   }
 
   PageTurns pageTurns() {

@@ -9,18 +9,28 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.Requester;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
@@ -94,7 +104,7 @@ final class NoteGateway implements ClusterNotes {
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
     BooleanSupplier postpones =
         () -> {
-          boolean later = postpones(member.postponedSaves(), note, toRun);
+          boolean later = postpones(member, note, subject, toRun.map(note::getParagraph));
           if (later) {
             recorded.run();
             member.saves().savePostponed();
@@ -111,13 +121,45 @@ final class NoteGateway implements ClusterNotes {
     }
   }
 
-  /** A page repeats a run that the saved note does not record, so its code waits for the save. */
-  private static boolean postpones(PostponedSaves saves, Note note, Optional<String> toRun) {
+  /** A page repeats a run that the saved note does not record, so that must do no harm. */
+  private static boolean postpones(
+      ClusterMember member, Note note, AuthenticationInfo user, Optional<Paragraph> toRun) {
+    PostponedSaves saves = member.postponedSaves();
     // Zeppelin sends a personalised paragraph also to the other pages of its user.
     return !note.isPersonalizedMode()
         && (saves.postpones(note.getId())
-            || (toRun.filter(id -> DisplayOnly.is(note.getParagraph(id))).isPresent()
+            || (toRun
+                    .filter(run -> DisplayOnly.is(run) || hasWitness(member, run, user))
+                    .isPresent()
                 && saves.postpone(note.getId())));
+  }
+
+  private static boolean hasWitness(ClusterMember member, Paragraph code, AuthenticationInfo user) {
+    Optional<PageRun> run = member.pageTurns().runsCode();
+    // Two jobs of one paragraph cannot be told apart.
+    if (run.isEmpty() || code.getStatus().isPending() || code.getStatus().isRunning()) {
+      return false;
+    }
+    Metadata metadata = member.metadata();
+    String group = ZeppelinIdle.groupOf(code, null);
+    if (group == null
+        || metadata
+            .local()
+            .get(ProcessCommands.key(group))
+            .filter(process -> run.get().hasWitness(new ProcessRef(group, process.getEpoch())))
+            .isEmpty()) {
+      return false;
+    }
+    try {
+      // The run needs this read anyway. Without a majority, the page keeps the run for later.
+      run.get()
+          .beginsUnsaved(
+              EntryCommands.version(Blocking.await(metadata.get(Keys.credential(user.getUser())))));
+      return true;
+    } catch (MetadataException e) {
+      // The save reports the failure.
+      return false;
+    }
   }
 
   @Override

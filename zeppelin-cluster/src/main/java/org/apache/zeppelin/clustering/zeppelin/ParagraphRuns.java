@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -69,7 +71,11 @@ final class ParagraphRuns implements ClusterRuns {
     this.sends =
         new ParagraphSends(
             paragraph,
-            (process, client) -> member.get().processCalls().refusesRepeats(process, client),
+            (process, client) ->
+                member
+                    .get()
+                    .processCalls()
+                    .refusesRepeats(process, client, paragraph.pageRun().isPresent()),
             this::requireOwner);
     this.kept = kept;
     this.member = member;
@@ -124,6 +130,7 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public Runnable submits(Paragraph submitted, String interpreterGroupId) {
+    member.get().pageTurns().submits(submitted);
     if (interpreterGroupId == null) {
       member.get().interpreters().replacement().before(submitted);
     }
@@ -139,6 +146,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public void begins(Paragraph running) {
     paragraph.begin(running);
+    member.get().pageTurns().takeRun(running).ifPresent(paragraph::startedBy);
     // In case the last paragraph of this thread has ended without a save.
     member.get().postponedSaves().forbid();
   }
@@ -175,6 +183,8 @@ final class ParagraphRuns implements ClusterRuns {
           .noteRuns()
           .sends(paragraph.running(), paragraph.process().orElse(null))
           .ifPresent(index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
+      credentialsOfPage()
+          .ifPresent(index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
     } catch (InterpreterException | RuntimeException e) {
       if (reached) {
         member.get().interpreters().provider().ran();
@@ -186,8 +196,8 @@ final class ParagraphRuns implements ClusterRuns {
 
   /**
    * True if Zeppelin needs no fresh credentials for the calling thread's paragraph: it cannot use
-   * any, or it gets them in {@link #reaches}. The commit of its run then takes the place of a read
-   * through the leader.
+   * any, or it gets them in {@link #reaches}. The commit of its run, or the request of its page,
+   * has then reached the leader.
    */
   boolean needsNoCredentialsNow() {
     Paragraph running = paragraph.running();
@@ -202,7 +212,13 @@ final class ParagraphRuns implements ClusterRuns {
                 Constants.INJECT_CREDENTIALS,
                 interpreter.getProperty(Constants.INJECT_CREDENTIALS));
     return !Boolean.parseBoolean(injects)
-        && (DisplayOnly.is(interpreter) || member.get().noteRuns().commitsFor(running));
+        && (DisplayOnly.is(interpreter)
+            || member.get().noteRuns().commitsFor(running)
+            || credentialsOfPage().isPresent());
+  }
+
+  private OptionalLong credentialsOfPage() {
+    return paragraph.pageRun().map(PageRun::credentialsIndex).orElse(OptionalLong.empty());
   }
 
   private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
@@ -42,6 +43,7 @@ public final class CurrentParagraph {
   private final ThreadLocal<Paragraph> running = new ThreadLocal<>();
   private final ThreadLocal<RunningProcess> process = new ThreadLocal<>();
   private final ThreadLocal<ParagraphSends.Attempts> attempts = new ThreadLocal<>();
+  private final ThreadLocal<PageRun> pageRun = new ThreadLocal<>();
 
   /** How often the run has begun; null when a process may have received it. */
   private final ThreadLocal<Integer> unsentBegins = new ThreadLocal<>();
@@ -82,7 +84,17 @@ public final class CurrentParagraph {
     }
   }
 
+  public void startedBy(PageRun run) {
+    pageRun.set(run);
+  }
+
+  /** Empty unless a page can repeat the run of the calling thread. */
+  public Optional<PageRun> pageRun() {
+    return Optional.ofNullable(pageRun.get());
+  }
+
   public void end() {
+    pageRun.remove();
     running.remove();
     process.remove();
     attempts.remove();

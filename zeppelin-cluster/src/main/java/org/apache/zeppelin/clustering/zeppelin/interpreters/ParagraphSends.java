@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -43,6 +45,10 @@ public final class ParagraphSends {
   /** The start of the error of a run whose result is unknown. */
   public static final String BROKEN = "The connection to the interpreter process broke";
 
+  private static final String UNKNOWN_RESULT =
+      BROKEN
+          + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphSends.class);
   private static final int REMEMBERED_PROCESSES = 10_000;
 
@@ -68,8 +74,8 @@ public final class ParagraphSends {
   private final Preparation preparation;
   private final Permission permission;
 
-  /** The source of each process's ids. A forgotten process gets a new one. */
-  private final Map<ProcessRef, Supplier<Optional<String>>> ids =
+  /** The source of each process's ids, for pages and for others. A forgotten one is replaced. */
+  private final Map<Map.Entry<ProcessRef, Boolean>, Supplier<Optional<String>>> ids =
       Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
 
   public ParagraphSends(CurrentParagraph current, Preparation preparation, Permission permission) {
@@ -97,12 +103,22 @@ public final class ParagraphSends {
     }
     Attempts attempts = tracked.get();
     if (!attempts.sent) {
-      attempts.id = nextId(current.process().orElseThrow(), client, attempts);
+      RunningProcess process = current.process().orElseThrow();
+      attempts.id = nextId(process, client, attempts);
       if (attempts.preparationBroke) {
         requireStillWanted();
       }
+      Optional<PageRun> ofPage = current.pageRun();
+      if (ofPage.isPresent()) {
+        try {
+          attempts.id = ofPage.get().idFor(process.ref(), attempts.id);
+        } catch (IOException e) {
+          return request.error(e.getMessage());
+        }
+      }
       attempts.sent = true;
-      return request.run(attempts.id);
+      RemoteInterpreterResult answer = request.run(attempts.id);
+      return isUnknown(answer) ? request.error(UNKNOWN_RESULT) : answer;
     }
     LOGGER.warn(
         "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
@@ -118,21 +134,15 @@ public final class ParagraphSends {
       answer = request.run(attempts.id);
     }
     if (isUnknown(answer) || (attempts.id.isEmpty() && !wasSeenRunning())) {
-      String text =
-          BROKEN
-              + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
-      answer.setCode(InterpreterResult.Code.ERROR.name());
-      answer.setMsg(
-          new ArrayList<>(
-              List.of(
-                  new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), text))));
+      return request.error(UNKNOWN_RESULT);
     }
     return answer;
   }
 
   private Optional<String> nextId(RunningProcess process, Client client, Attempts attempts)
       throws TException {
-    Supplier<Optional<String>> source = ids.get(process.ref());
+    Map.Entry<ProcessRef, Boolean> key = Map.entry(process.ref(), current.pageRun().isPresent());
+    Supplier<Optional<String>> source = ids.get(key);
     if (source == null) {
       try {
         source = preparation.refusesRepeats(process, client) ? newIds() : Optional::empty;
@@ -140,12 +150,12 @@ public final class ParagraphSends {
         if (attempts.preparationBroke) {
           // A process whose Java is too old for the module closes the connection each time.
           LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
-          ids.putIfAbsent(process.ref(), Optional::empty);
+          ids.putIfAbsent(key, Optional::empty);
         }
         attempts.preparationBroke = true;
         throw e;
       }
-      ids.put(process.ref(), source);
+      ids.put(key, source);
     }
     return source.get();
   }
@@ -221,6 +231,17 @@ public final class ParagraphSends {
         }
         return result(id);
       }
+    }
+
+    RemoteInterpreterResult error(String text) {
+      return new RemoteInterpreterResult(
+          InterpreterResult.Code.ERROR.name(),
+          new ArrayList<>(
+              List.of(
+                  new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), text))),
+          context.getConfig(),
+          context.getGui(),
+          context.getNoteGui());
     }
 
     /** Waits for the job that the process has already. */

@@ -186,12 +186,13 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     return links.call(process, client -> former.askReceived(client, mark, paragraphId));
   }
 
-  /** See {@link FormerProcesses#refusesRepeats}. No request is lost within one machine. */
-  public boolean refusesRepeats(RunningProcess process, RemoteInterpreterService.Client client)
+  /** See {@link FormerProcesses#refusesRepeats}. Within one machine, only pages repeat runs. */
+  public boolean refusesRepeats(
+      RunningProcess process, RemoteInterpreterService.Client client, boolean forPage)
       throws TException {
     boolean distant =
         links.throughServers(process.host()) || !FormerProcesses.isLocal(process.host());
-    return distant && former.refusesRepeats(client);
+    return (distant || forPage) && former.refusesRepeats(client);
   }
 
   /** See {@link FormerProcesses#replaceDeadPython}. */

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
 public final class Mark {
   private static final Pattern FORM =
       Pattern.compile(
-          "(open|change|other) (\\w{1,64}) (\\d{1,15}) (\\d{1,15})(?: (\\S{1,32}) (\\S{1,32}))?");
+          "(open|change|other) (\\w{1,64}) (\\d{1,15}) (\\d{1,15})(?: (\\S{1,32}) (\\S{1,32}))?"
+              + "(?: @(\\d{1,15}):(\\S{0,512}))?");
 
   private static final String RECEIPT = "{\"op\":\"CLUSTER_RECEIPT\",\"data\":";
 
@@ -32,6 +34,8 @@ public final class Mark {
     DONE,
     /** Follows {@link #DONE} for a change. */
     SAVED,
+    /** Names a process for the next runs; see {@link PageRun}. */
+    WITNESS,
     /** Not executed, because the paragraph has another text. */
     STALE,
     /** Not executed. The page begins a new round, and sends the message again. */
@@ -55,6 +59,11 @@ public final class Mark {
 
   final Optional<String> after;
 
+  /** For a run: the number of its first transmission, and the page's witnesses at that time. */
+  final long first;
+
+  final String witnesses;
+
   private Mark(Matcher parts) {
     this.kind = Kind.valueOf(parts.group(1).toUpperCase(Locale.ROOT));
     this.page = parts.group(2);
@@ -62,6 +71,8 @@ public final class Mark {
     this.number = Long.parseLong(parts.group(4));
     this.before = Optional.ofNullable(parts.group(5));
     this.after = Optional.ofNullable(parts.group(6));
+    this.first = parts.group(7) == null ? number : Long.parseLong(parts.group(7));
+    this.witnesses = Objects.toString(parts.group(8), "");
   }
 
   /** Returns empty for any other text. Such a message is handled like that of any client. */

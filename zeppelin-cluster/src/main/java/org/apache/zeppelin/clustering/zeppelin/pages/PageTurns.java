@@ -4,10 +4,14 @@ package org.apache.zeppelin.clustering.zeppelin.pages;
 import com.google.common.collect.MapMaker;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -66,6 +70,9 @@ public final class PageTurns {
     /** Shared from the start of a change until its number is in the note; exclusive for a save. */
     private final ReentrantReadWriteLock content = new ReentrantReadWriteLock();
 
+    /** By the id of the paragraph, which can be in Zeppelin's queue several times. */
+    private final Map<String, Queue<PageRun>> queued = new ConcurrentHashMap<>();
+
     private Desk(Note note) {
       ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
     }
@@ -82,6 +89,7 @@ public final class PageTurns {
     private Desk desk;
     private String page;
     private Paragraph paragraph;
+    private PageRun run;
 
     private boolean locked;
     private boolean changes;
@@ -273,6 +281,51 @@ public final class PageTurns {
     return () -> turn.saved |= complete;
   }
 
+  /** Call this if the save before a run of code could be postponed. Empty without a turn. */
+  public Optional<PageRun> runsCode() {
+    Turn turn = turns.get();
+    if (turn == null || !turn.changes || turn.paragraph == null) {
+      return Optional.empty();
+    }
+    // A run that is cancelled in the queue must not keep its note in memory.
+    WeakReference<Note> note = new WeakReference<>(turn.note);
+    Mark mark = turn.mark;
+    Consumer<String> out = turn.out;
+    turn.run =
+        new PageRun(
+            turn.page,
+            mark,
+            turn.note.getId() + " " + turn.paragraph.getIntpText(),
+            name -> out.accept(mark.receipt(Outcome.WITNESS, Map.of("text", name))),
+            () -> save(note.get()));
+    return Optional.of(turn.run);
+  }
+
+  /** Call this before Zeppelin queues a paragraph, on any thread. */
+  public void submits(Paragraph paragraph) {
+    Desk desk = desks.get(paragraph.getNote());
+    if (desk == null) {
+      return;
+    }
+    if (!paragraph.getStatus().isPending() && !paragraph.getStatus().isRunning()) {
+      // These were skipped or cancelled.
+      desk.queued.remove(paragraph.getId());
+    }
+    Turn turn = turns.get();
+    if (turn != null && turn.run != null) {
+      desk.queued
+          .computeIfAbsent(paragraph.getId(), id -> new ConcurrentLinkedQueue<>())
+          .add(turn.run);
+    }
+  }
+
+  /** Call this once when a paragraph leaves the queue. Empty unless it is of {@link #runsCode}. */
+  public Optional<PageRun> takeRun(Paragraph paragraph) {
+    return Optional.ofNullable(desks.get(paragraph.getNote()))
+        .map(desk -> desk.queued.get(paragraph.getId()))
+        .map(Queue::poll);
+  }
+
   /**
    * Call this before a note is converted to JSON, on any thread. The text then has exactly the
    * changes whose numbers it has.
@@ -371,7 +424,7 @@ public final class PageTurns {
     if (turn == null || !turn.changes) {
       return end(Outcome.FAILED, reason);
     }
-    // A run begins only after its save.
+    // A run begins only when its save has succeeded or is postponed.
     boolean notRun = turn.operation.startsWith("RUN_") && !turn.saved;
     if (notRun) {
       turn.record(turn.previous);

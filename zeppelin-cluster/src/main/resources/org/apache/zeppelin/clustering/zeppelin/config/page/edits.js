@@ -30,6 +30,7 @@ import {applyPatch, digest, makePatch, merge} from './text.js';
  * @property {{id: string, before: string, after: string, base?: string, sent?: string}} [edit] its change of a
  *   text; base and sent are before and after at its last transmission
  * @property {string} [lastStart] for a run: the start of the paragraph's previous run
+ * @property {{number: number, witnesses: string[]}} [first] for a run: the first transmission that may have begun it
  */
 
 const WITH_TEXT = new Set(['COMMIT_PARAGRAPH', 'RUN_PARAGRAPH', 'PARAGRAPH_EXECUTED_BY_SPELL']);
@@ -42,6 +43,14 @@ const MOVE_FOCUS = new Set(['PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED', 'PARAGRAPH_M
  */
 function sameLines(a, b) {
   return (a ?? '').replaceAll('\r', '') === (b ?? '').replaceAll('\r', '');
+}
+
+/**
+ * Completes the sentence about a request that is given up. With a witness, a run begins before its save.
+ * @param {Request} request
+ */
+export function doubt({first}) {
+  return first?.witnesses.length ? ' An attempt before the interruption may have run it. Check its effects.' : '';
 }
 
 /** One open note. Its editors show the texts of the owner with the changes of the user on top. */
@@ -378,7 +387,7 @@ export class Edits {
       if (request.state === 'new') {
         this.requests.splice(this.requests.indexOf(request), 1);
         if (request.message.op === 'RUN_PARAGRAPH') {
-          this.page.tell('Your paragraph was not run. The note does not have it any more.');
+          this.page.tell(`Your paragraph was not run. The note does not have it any more.${doubt(request)}`);
         }
       }
     }

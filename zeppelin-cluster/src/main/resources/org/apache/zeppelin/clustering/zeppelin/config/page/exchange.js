@@ -2,7 +2,7 @@
 /* Delivers each message of a page once, across connections and owners. Has no clock, socket or DOM.
  * docs/design/pages.md describes the protocol. */
 
-import {Edits} from './edits.js';
+import {Edits, doubt} from './edits.js';
 import {fillIn, longTexts} from './note.js';
 
 /**
@@ -26,6 +26,7 @@ const PARTS_OF_NOTE = new Set(['PARAGRAPH', 'PATCH_PARAGRAPH', 'PARAGRAPH_ADDED'
 /** After this time, a run or a removal would surprise the user. Text is saved at any age. */
 const MAX_AGE_MILLIS = 600000;
 const MAX_ATTEMPTS = 5;
+const MAX_WITNESSES = 8;
 
 /** A server closes the connection if a message is too large. A shorter request is not the cause. */
 const LARGE_CHARS = 65536;
@@ -68,6 +69,8 @@ export class Exchange {
     this.errors = [];
     /** @type {string[]} */
     this.lastErrors = [];
+    /** @type {string[]} processes that accept each run of this page once, the latest first */
+    this.witnesses = [];
     this.patches = false;
     this.number = 0;
     /** The number of the last opening. The owner refuses the changes of other rounds. */
@@ -189,7 +192,8 @@ export class Exchange {
     }
     if (edit) {
       request.message = {op: 'COMMIT_PARAGRAPH', data: {...message.data, noteId: this.noteId()}};
-      this.page.tell(`Your paragraph was not run. ${reason}.`);
+      this.page.tell(`Your paragraph was not run. ${reason}.${doubt(request)}`);
+      request.first = undefined;
     } else {
       this.abandon([request], reason);
     }
@@ -204,17 +208,21 @@ export class Exchange {
     const msgId = request.late ? undefined : message.msgId;
     request.state = 'sent';
     request.attempts++;
-    request.number = this.transmit({...message, msgId}, change ? 'change' : 'other', digests);
+    if (change && message.op === 'RUN_PARAGRAPH') {
+      request.first ??= {number: this.number + 1, witnesses: this.witnesses};
+    }
+    const run = request.first ? [`@${request.first.number}:${request.first.witnesses.join(',')}`] : [];
+    request.number = this.transmit({...message, msgId}, change ? 'change' : 'other', [...digests, ...run]);
     this.probe = 0;
   }
 
   /**
    * @param {Message} message
    * @param {'open' | 'change' | 'other'} kind
-   * @param {string[]} digests
+   * @param {string[]} details
    */
-  transmit(message, kind, digests = []) {
-    const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...digests];
+  transmit(message, kind, details = []) {
+    const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...details];
     this.send({...message, ...this.login, cluster: mark.join(' ')});
     return this.number;
   }
@@ -230,6 +238,8 @@ export class Exchange {
     }
     this.phase = 'opening';
     this.round = this.number + 1;
+    /* The interruption may have ended them. */
+    this.witnesses = [];
     this.roundAnswered = false;
     this.ticks = 0;
     this.probe = 0;
@@ -367,6 +377,10 @@ export class Exchange {
   /** @param {Receipt} receipt */
   receive(receipt) {
     const {outcome, number} = receipt;
+    if (outcome === 'witness') {
+      this.witnesses = [...new Set([receipt.text ?? '', ...this.witnesses])].slice(0, MAX_WITNESSES);
+      return;
+    }
     const request = this.requests.find((each) => each.number === number && each.state !== 'new');
     this.ticks = 0;
     this.unannounced = 0;
@@ -428,6 +442,9 @@ export class Exchange {
    * @param {Receipt} receipt
    */
   endRequest(request, {outcome, text, reason}) {
+    if (['again', 'stale', 'refused'].includes(outcome) && request.first?.number === request.number) {
+      request.first = undefined;
+    }
     if (outcome === 'again' || outcome === 'stale') {
       request.state = 'new';
       /* A text that does not survive its transmission would be stale for ever. */
@@ -488,9 +505,9 @@ export class Exchange {
       this.edits?.discarded.delete(message.data?.id);
       const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
       if (text) {
-        this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
+        this.page.tell(`This text was not saved. ${reason}.${doubt(request)}`, {id: edit?.id ?? text, text});
       } else if (!explained) {
-        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.`);
+        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.${doubt(request)}`);
       }
     }
     if (requests.some(({message}) => message.op.startsWith('RUN_'))) {
