@@ -62,9 +62,9 @@ export class Owner {
 
   /**
    * @param {Connection} connection
-   * @param {{op: string, data: any, ticket: string, cluster: string}} message
+   * @param {{op: string, data: any, ticket: string, cluster: string, clusterRun?: string}} message
    */
-  handle(connection, {op, data, ticket, cluster}) {
+  handle(connection, {op, data, ticket, cluster, clusterRun}) {
     const [kind, page, ...rest] = cluster.split(' ');
     const [round, number] = rest.map(Number);
     const send = (name, content) => connection.down.push(JSON.stringify({op: name, data: content}));
@@ -108,7 +108,7 @@ export class Owner {
     const finish = this.change(op, data, paragraph, connection);
     assert.ok(!paragraph || !rest[3] || rest[3] === digest(paragraph.text), 'the digest afterwards');
     this.numbers[page] = number;
-    const [first, witness] = rest[4]?.slice(1).split(/[:,]/) ?? [];
+    const [first, witness] = clusterRun?.split(/[:,]/) ?? [];
     const witnessed = witness === String(this.process);
     if (op !== 'PATCH_PARAGRAPH' && !witnessed && !this.save()) {
       this.numbers[page] = op === 'RUN_PARAGRAPH' ? last : number;

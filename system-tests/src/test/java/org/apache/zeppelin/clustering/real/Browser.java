@@ -120,7 +120,12 @@ public final class Browser implements AutoCloseable {
    * @param mark as the script of a page adds it; null for none
    */
   void say(String op, JsonObject data, String mark) {
+    say(op, data, mark, null);
+  }
+
+  void say(String op, JsonObject data, String mark, String run) {
     JsonObject message = new JsonObject();
+    message.addProperty("clusterRun", run);
     message.addProperty("cluster", mark);
     message.addProperty("op", op);
     message.add("data", data);

@@ -146,8 +146,7 @@ public class ShortParagraphsIT {
 
   /** What the script adds to each transmission of its next run. */
   private String nextRun(Browser page) {
-    return "@"
-        + (number + 1)
+    return (number + 1)
         + ":"
         + page.heard("CLUSTER_RECEIPT").stream()
             .filter(each -> each.get("outcome").getAsString().equals("witness"))
@@ -160,7 +159,8 @@ public class ShortParagraphsIT {
     page.say(
         op,
         json(Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of())),
-        "change " + name + " " + round + " " + ++number + " " + run);
+        "change " + name + " " + round + " " + ++number,
+        run);
     awaitReceipt(page, "saved");
   }
 
@@ -207,8 +207,7 @@ public class ShortParagraphsIT {
       assertEquals(
           1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo ")));
       long alone =
-          commitsOfRun(
-              page, id, () -> transmit(page, "RUN_PARAGRAPH", id, "%sample echo x", "@1:"));
+          commitsOfRun(page, id, () -> transmit(page, "RUN_PARAGRAPH", id, "%sample echo x", "1:"));
       assertTrue("code without a witness has begun before its commit", alone >= 2);
     }
   }

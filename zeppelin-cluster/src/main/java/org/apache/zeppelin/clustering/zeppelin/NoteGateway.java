@@ -136,8 +136,7 @@ final class NoteGateway implements ClusterNotes {
 
   private static boolean hasWitness(ClusterMember member, Paragraph code, AuthenticationInfo user) {
     Optional<PageRun> run = member.pageTurns().runsCode();
-    // Two jobs of one paragraph cannot be told apart.
-    if (run.isEmpty() || code.getStatus().isPending() || code.getStatus().isRunning()) {
+    if (run.isEmpty()) {
       return false;
     }
     Metadata metadata = member.metadata();

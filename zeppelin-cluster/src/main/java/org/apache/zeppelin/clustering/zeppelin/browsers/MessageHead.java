@@ -19,7 +19,8 @@ import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
  */
 public final class MessageHead {
 
-  private static final Set<String> PARTS = Set.of("op", "principal", "ticket", "roles", "cluster");
+  private static final Set<String> PARTS =
+      Set.of("op", "principal", "ticket", "roles", "cluster", "clusterRun");
   private static final String DATA = "data";
   private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "known");
 
@@ -111,7 +112,9 @@ public final class MessageHead {
 
   /** Empty unless the script of a page has sent the message. */
   Optional<Mark> mark() {
-    return part("cluster").flatMap(Mark::parse);
+    // In a field of its own, because a server ignores a mark that it cannot read.
+    String run = part("clusterRun").map(text -> " @" + text).orElse("");
+    return part("cluster").flatMap(mark -> Mark.parse(mark + run));
   }
 
   /** Returns the field {@code id}, {@code noteId} or {@code known} of the message's data. */

@@ -80,6 +80,11 @@ public final class Mark {
     return Optional.of(FORM.matcher(text)).filter(Matcher::matches).map(Mark::new);
   }
 
+  /** True for a repeated run that may have begun before its save. */
+  boolean mayHaveRun() {
+    return first != number && !witnesses.isEmpty();
+  }
+
   /** Creates the message that tells the page an outcome. */
   public String receipt(Outcome outcome, Map<String, ?> details) {
     JsonObject data = new JsonObject();

@@ -44,7 +44,7 @@ public final class PageRun {
    */
   PageRun(String page, Mark mark, String interpreter, Consumer<String> announce, Save save) {
     this.id = ReceivedParagraphs.mark(page, mark.first);
-    this.repeated = mark.first != mark.number;
+    this.repeated = mark.mayHaveRun();
     this.prefix = TextDigest.of(interpreter) + "=";
     this.witness =
         Arrays.stream(mark.witnesses.split(",", -1))

@@ -9,9 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +23,7 @@ import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.pages.Mark.Outcome;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 
 /**
  * Accompanies a {@linkplain Mark marked} message while a server handles it, and sends its receipts.
@@ -70,8 +69,8 @@ public final class PageTurns {
     /** Shared from the start of a change until its number is in the note; exclusive for a save. */
     private final ReentrantReadWriteLock content = new ReentrantReadWriteLock();
 
-    /** By the id of the paragraph, which can be in Zeppelin's queue several times. */
-    private final Map<String, Queue<PageRun>> queued = new ConcurrentHashMap<>();
+    /** The runs in Zeppelin's queue, by the id of their paragraph. */
+    private final Map<String, PageRun> queued = new ConcurrentHashMap<>();
 
     private Desk(Note note) {
       ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
@@ -233,6 +232,11 @@ public final class PageTurns {
       discard();
       return false;
     }
+    if (turn.mark.mayHaveRun() && (isBusy(turn.paragraph) || turn.note.isPersonalizedMode())) {
+      // The run would reach its witness without its id.
+      refused("The paragraph runs already, or the note was personalised meanwhile");
+      return false;
+    }
     if (turn.operation.equals("RUN_ALL_PARAGRAPHS")) {
       // The run begins on another thread, or keeps this one until its end.
       turn.record(turn.mark.number);
@@ -281,10 +285,10 @@ public final class PageTurns {
     return () -> turn.saved |= complete;
   }
 
-  /** Call this if the save before a run of code could be postponed. Empty without a turn. */
+  /** Call this if the save before a run of code could be postponed. Empty if it must not be. */
   public Optional<PageRun> runsCode() {
     Turn turn = turns.get();
-    if (turn == null || !turn.changes || turn.paragraph == null) {
+    if (turn == null || !turn.changes || turn.paragraph == null || isBusy(turn.paragraph)) {
       return Optional.empty();
     }
     // A run that is cancelled in the queue must not keep its note in memory.
@@ -304,26 +308,24 @@ public final class PageTurns {
   /** Call this before Zeppelin queues a paragraph, on any thread. */
   public void submits(Paragraph paragraph) {
     Desk desk = desks.get(paragraph.getNote());
-    if (desk == null) {
-      return;
+    if (desk != null && !isBusy(paragraph)) {
+      // Also replaces a run that was skipped or cancelled.
+      Turn turn = turns.get();
+      desk.queued.compute(paragraph.getId(), (id, former) -> turn == null ? null : turn.run);
     }
-    if (!paragraph.getStatus().isPending() && !paragraph.getStatus().isRunning()) {
-      // These were skipped or cancelled.
-      desk.queued.remove(paragraph.getId());
-    }
-    Turn turn = turns.get();
-    if (turn != null && turn.run != null) {
-      desk.queued
-          .computeIfAbsent(paragraph.getId(), id -> new ConcurrentLinkedQueue<>())
-          .add(turn.run);
-    }
+  }
+
+  /** Two jobs of one paragraph cannot be told apart, so a second one gets no {@link PageRun}. */
+  private static boolean isBusy(Paragraph paragraph) {
+    return paragraph != null
+        && (paragraph.getStatus() == Job.Status.PENDING
+            || paragraph.getStatus() == Job.Status.RUNNING);
   }
 
   /** Call this once when a paragraph leaves the queue. Empty unless it is of {@link #runsCode}. */
   public Optional<PageRun> takeRun(Paragraph paragraph) {
     return Optional.ofNullable(desks.get(paragraph.getNote()))
-        .map(desk -> desk.queued.get(paragraph.getId()))
-        .map(Queue::poll);
+        .map(desk -> desk.queued.remove(paragraph.getId()));
   }
 
   /**

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -194,6 +195,36 @@ public class PageTurnsTest {
     turns.executed();
     turns.end();
     assertEquals(List.of("again"), told("outcome"));
+  }
+
+  @Test
+  public void onlyTheJobOfThePageGetsItsRun() throws IOException {
+    Paragraph paragraph = note.getParagraph("p");
+    when(paragraph.getId()).thenReturn("p");
+    when(paragraph.getNote()).thenReturn(note);
+    for (Job.Status status : List.of(Job.Status.PENDING, Job.Status.ABORT)) {
+      when(paragraph.getStatus()).thenReturn(Job.Status.READY);
+      assertTrue(admit("RUN_PARAGRAPH", "change page 1 2 @2:"));
+      PageRun run = turns.runsCode().orElseThrow();
+      turns.submits(paragraph);
+      turns.discard();
+      when(paragraph.getStatus()).thenReturn(status);
+      turns.submits(paragraph);
+      assertEquals(status.isPending() ? run : null, turns.takeRun(paragraph).orElse(null));
+      assertEquals(Optional.empty(), turns.takeRun(paragraph));
+    }
+  }
+
+  @Test
+  public void repeatedRunIsRefusedIfItWouldLoseItsId() throws IOException {
+    when(note.isPersonalizedMode()).thenReturn(true);
+    assertFalse(admit("RUN_PARAGRAPH", "change page 1 3 @2:witness"));
+    when(note.isPersonalizedMode()).thenReturn(false);
+    when(note.getParagraph("p").getStatus()).thenReturn(Job.Status.PENDING);
+    assertFalse(admit("RUN_PARAGRAPH", "change page 1 4 @2:witness"));
+    assertEquals(List.of("refused"), told("outcome"));
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 5 @5:witness"));
+    assertEquals(Optional.empty(), turns.runsCode());
   }
 
   @Test

@@ -211,18 +211,18 @@ export class Exchange {
     if (change && message.op === 'RUN_PARAGRAPH') {
       request.first ??= {number: this.number + 1, witnesses: this.witnesses};
     }
-    const run = request.first ? [`@${request.first.number}:${request.first.witnesses.join(',')}`] : [];
-    request.number = this.transmit({...message, msgId}, change ? 'change' : 'other', [...digests, ...run]);
+    const clusterRun = request.first && `${request.first.number}:${request.first.witnesses.join(',')}`;
+    request.number = this.transmit({...message, msgId, clusterRun}, change ? 'change' : 'other', digests);
     this.probe = 0;
   }
 
   /**
-   * @param {Message} message
+   * @param {Message & {clusterRun?: string}} message
    * @param {'open' | 'change' | 'other'} kind
-   * @param {string[]} details
+   * @param {string[]} digests
    */
-  transmit(message, kind, details = []) {
-    const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...details];
+  transmit(message, kind, digests = []) {
+    const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...digests];
     this.send({...message, ...this.login, cluster: mark.join(' ')});
     return this.number;
   }
