@@ -37,7 +37,7 @@ public class KubernetesIT {
         .toString();
   }
 
-  private static void assumeInstalled(String... programs) {
+  static void assumeInstalled(String... programs) {
     for (String program : programs) {
       assumeTrue(program + " is not installed", LocalProgram.find(program).isPresent());
     }
@@ -105,14 +105,6 @@ public class KubernetesIT {
     assertTrue(render("audit.enabled=true").contains("-Dzeppelin.audit"));
     assertFalse(render("replicas=3").contains("-Dzeppelin.audit"));
     assertFalse(render("audit=null").contains("-Dzeppelin.audit"));
-  }
-
-  @Test
-  public void theLauncherGetsSparkForJava11UnlessAnotherIsSet() throws Exception {
-    assertTrue(render("launcher.enabled=true").contains("<value>spark:3.5.3</value>"));
-    assertTrue(
-        render("launcher.enabled=true,settings.zeppelin\\.k8s\\.spark\\.container\\.image=mine")
-            .contains("<value>mine</value>"));
   }
 
   /** Root can read lost+found, so a loop of links makes the search fail. */

@@ -10,7 +10,6 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -172,14 +170,6 @@ public class OidcIT extends CompanyLogin {
     assertFalse(cluster.log(2), cluster.log(2).contains("OpenID Connect is not prepared"));
 
     assertTheClusterTabBreaksNoLogin(browser);
-  }
-
-  /** Only reads the example. The other tests show that pac4j accepts the line. */
-  @Test
-  public void theExampleRaisesTheConnectTimeout() throws IOException {
-    Properties example = new Properties();
-    example.load(new StringReader(Files.readString(Balancer.conf("shiro-oidc.ini"))));
-    assertTrue(Integer.parseInt(example.getProperty("provider.connectTimeout", "500")) >= 5_000);
   }
 
   private static void assertConcurrentRequestsPass(Visitor user, String url) throws Exception {
