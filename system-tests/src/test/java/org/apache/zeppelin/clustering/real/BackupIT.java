@@ -7,6 +7,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -43,6 +44,9 @@ public class BackupIT {
       List.of(
           "C++ basics", "Top 5% users", "Übersicht", "a#b", "b? c: [d]", "é".repeat(110), "lost");
 
+  /** The note whose runs end before they need a process. */
+  private static final String FAILING = "a#b";
+
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   /** Ids by name. */
@@ -57,6 +61,8 @@ public class BackupIT {
     String schedule = "zeppelin.cluster.backup.dir=" + folder.newFolder();
     Map<String, Object> content;
     Map<String, String> paths;
+    Map<String, JsonElement> revisions;
+    JsonArray runs;
     String exported;
     try (RealCluster cluster =
         RealCluster.up(
@@ -68,6 +74,9 @@ public class BackupIT {
           () -> cluster.get(1, "/cluster/status").toString(),
           status -> status.contains("The last good backup of"));
       fill(cluster);
+      runThreeTimes(cluster);
+      runs = runs(cluster);
+      revisions = revisions(cluster);
       content = content(cluster);
       paths = paths(cluster);
       assertEquals("/Übersicht", paths.get(ids.get("Übersicht")));
@@ -119,6 +128,8 @@ public class BackupIT {
           status -> status == 404);
       cluster.await("Helium", () -> cluster.raw(1, "/helium/config"), all -> all.contains("UTC"));
       assertEquals(content, content(cluster));
+      assertEquals(runs, runs(cluster));
+      assertEquals(revisions, revisions(cluster));
 
       restoreOneNote(cluster, second, backup);
       importMoreThanTheHeap(cluster);
@@ -244,6 +255,9 @@ public class BackupIT {
       Map<String, Object> note = Map.of("name", "/" + name, "paragraphs", List.of());
       String id = cluster.post(1, "/notebook/import", note).getAsString();
       ids.put(name, id);
+      if (name.equals(FAILING)) {
+        cluster.paragraph(1, id, "%missing interpreter");
+      }
       for (String revision : List.of("first", "zwölf")) {
         cluster.paragraph(1, id, "%sample echo " + revision + name);
         ask(cluster, "CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", revision), HISTORY);
@@ -263,6 +277,32 @@ public class BackupIT {
         1,
         "/interpreter/repository",
         Map.of("id", "team", "url", "file:///repository", "username", "ann", "password", "x"));
+  }
+
+  private void runThreeTimes(RealCluster cluster) throws Exception {
+    for (int count : List.of(1, 2, 3)) {
+      cluster.await(
+          "the start of a run",
+          () -> cluster.call(1, "POST", "/cluster/runs/" + ids.get(FAILING), null).statusCode(),
+          status -> status / 100 == 2);
+      cluster.await("its end", () -> runs(cluster), all -> all.size() == count);
+    }
+  }
+
+  private JsonArray runs(RealCluster cluster) throws IOException, InterruptedException {
+    return cluster
+        .get(1, "/cluster/runs/" + ids.get(FAILING))
+        .getAsJsonObject()
+        .getAsJsonArray("history");
+  }
+
+  /** The lists of revisions with their ids, which differ in a plain Zeppelin. */
+  private Map<String, JsonElement> revisions(RealCluster cluster) throws Exception {
+    Map<String, JsonElement> revisions = new TreeMap<>();
+    for (String id : ids.values()) {
+      revisions.put(id, ask(cluster, HISTORY, Map.of("noteId", id), HISTORY).get("revisionList"));
+    }
+    return revisions;
   }
 
   /** Sends a message about a note, and returns the answer. */

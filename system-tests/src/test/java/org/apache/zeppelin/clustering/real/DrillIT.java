@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
@@ -70,9 +71,16 @@ public class DrillIT {
     }
 
     Path backup = folder.getRoot().toPath().resolve("backup");
+    Bearer token;
+    Person bob;
+    String paragraph;
     try (RealCluster cluster = recover(first.resolve("n2/raft"), dir("site"))) {
       compare("Two machines are lost, and the third is recovered under another name", SERVERS);
       work("recovered");
+      token = Bearer.of(team.ann());
+      bob = Person.login(cluster, cluster.url(1), "bob", "autumn");
+      paragraph = team.write(1, plan, "%sample echo mine");
+      team.ann().run(1, plan, paragraph).success();
       String report = manage(cluster, 2, "backup", backup.toString());
       assertTrue(report, report.contains("is complete"));
       compare("A backup is written", SERVERS);
@@ -83,6 +91,11 @@ public class DrillIT {
     try (RealCluster cluster = online(cluster(elsewhere).up(SERVERS, options(sharedLogins)))) {
       team.ann().awaitOnline(SERVERS);
       compare("It is restored on other servers", SERVERS);
+      assertEquals("ann", team.ann().paragraphOf(2, plan, paragraph).get("user").getAsString());
+      assertEquals(200, bob.status(cluster.url(2)));
+      assertEquals(200, token.status(cluster.url(3), "/notebook/" + plan));
+      team.ann().delete(3, "/cluster/tokens/" + token.id);
+      assertEquals(401, token.status(cluster.url(3), "/notebook/" + plan));
       work("restored");
       for (int server : List.of(1, 2, 3)) {
         cluster.script("stop", String.valueOf(server));

@@ -148,17 +148,24 @@ final class UserLogins {
 
   /**
    * A login that began after this server read its configuration was checked by another server,
-   * which may have newer accounts.
+   * which may have newer accounts. No server has checked one from a backup.
    */
   private boolean isRemoved(Account account, long since) {
     return account == Account.ABSENT
-        || (account == Account.ABSENT_AT_START && since <= configuredAt);
+        || (account == Account.ABSENT_AT_START && since <= Math.max(configuredAt, restoredAt()));
+  }
+
+  private long restoredAt() {
+    return entries.knownState().version(Keys.RESTORED);
   }
 
   /** Ends logins without an account. Called once this server has read its Shiro configuration. */
   void configured() {
     if (configuredAt == 0) {
       configuredAt = entries.index();
+      endRemoved();
+    } else if (configuredAt < restoredAt()) {
+      configuredAt = restoredAt();
       endRemoved();
     }
   }

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -582,7 +583,15 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** Finds the runs of notes that an earlier release, or a server that was lost, has removed. */
   void sweep() {
     Set<String> noteIds = new TreeSet<>();
-    if (servers.session().isPresent()) {
+    // A restore commits the runs before it imports their notes.
+    boolean imported =
+        metadata
+            .local()
+            .get(Keys.NOTE_STORE)
+            .map(ImportOrder::new)
+            .map(ImportOrder::isComplete)
+            .orElse(true);
+    if (imported && servers.session().isPresent()) {
       noteIds.addAll(notesWithHistory());
       noteIds.addAll(metadata.local().versions(RunEntries.STATE).keySet());
       noteIds.removeIf(noteId -> local.listed(noteId) || !isChosen(noteId));

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
+import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
@@ -99,6 +100,7 @@ final class OwnNotes {
       DaemonThreads.repeat(timer, saveAgain, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
       Optional<Path> directory = services.settings().storage().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
+      Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
       NoteImport imports =
           new NoteImport(
               services.metadata(),
@@ -108,7 +110,8 @@ final class OwnNotes {
               joined.access(),
               new FormerNotes(repo, history, directory, Charset.forName(encoding)),
               joined.cron(),
-              services.report());
+              services.report(),
+              new RestoredMetadata(services.metadata(), conf));
       directory.ifPresent(this::watch);
       boolean runsContinue = joined.interpreters().plain().found();
       DaemonThreads.start("cluster-import", runsContinue ? () -> kept.run(imports::run) : imports);

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
@@ -194,6 +195,22 @@ public class ApiTokensTest {
     assertFalse(works(bob));
     accounts.clear();
     assertFalse(works(ann) || works(bob));
+  }
+
+  @Test
+  public void restoredTokensOfRemovedAccountsEndOnARunningServer() {
+    raise(Format.RECORDS);
+    Created cat = create("cat");
+    assertTrue(works(cat));
+    Created ann = create("ann");
+    create("bob");
+    accounts.put("ann", Account.ABSENT_AT_START);
+    accounts.put("bob", Account.ABSENT_AT_START);
+    log.commit(
+        List.of(EntryCommands.set(Keys.RESTORED, 0, EntryValue.lock(new LockEntry("1", "")))));
+    assertFalse(works(ann));
+    assertTrue(works(cat));
+    assertEquals(1, stored());
   }
 
   @Test

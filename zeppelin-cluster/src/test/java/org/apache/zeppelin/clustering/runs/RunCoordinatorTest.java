@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
@@ -37,6 +38,8 @@ import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -46,6 +49,7 @@ import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.junit.After;
 import org.junit.AfterClass;
@@ -498,6 +502,47 @@ public class RunCoordinatorTest {
           servers.forEach(RunCoordinator::sweep);
           return !servers.get(0).notesWithHistory().contains(note);
         });
+  }
+
+  @Test
+  public void restoredRunsWaitForTheImportOfTheirNote() throws Exception {
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    NODES
+        .get(0)
+        .metadata
+        .latest()
+        .list(Keys.SERVER_PREFIX)
+        .forEach(
+            server -> metadata.apply(EntryCommands.set(server.getKey(), 0, server.getValue())));
+    StoreEntry store = new StoreEntry("id", List.of("a:1")).setToImport(Map.of("a:1", 1));
+    metadata.apply(EntryCommands.set(Keys.NOTE_STORE, 0, EntryValue.store(store)));
+    metadata
+        .commit(new RunEntries(metadata, KEPT).addToHistory(run(new Paragraphs(0)).get()))
+        .join();
+    Runnable sweeps =
+        () ->
+            NODES.forEach(
+                node -> {
+                  try (RunCoordinator runs =
+                      new RunCoordinator(
+                          metadata,
+                          node.servers,
+                          mock(LocalRuns.class),
+                          (key, commands) -> metadata.commit(commands),
+                          KEPT,
+                          LIMITS,
+                          () -> 0)) {
+                    runs.sweep();
+                    runs.sweep();
+                  }
+                });
+    sweeps.run();
+    assertEquals(1, metadata.local().list("lock/ran/").size());
+    metadata
+        .commit(new ImportOrder(metadata.local().get(Keys.NOTE_STORE).get()).imported("a:1"))
+        .join();
+    sweeps.run();
+    assertEquals(List.of(), metadata.local().list("lock/ran/"));
   }
 
   private List<Run.Outcome> historyAfter(Run.Trigger trigger, Run.Outcome outcome)

@@ -49,6 +49,9 @@ public final class Keys {
   /** Exists when the tree has the notes of a shared storage. The entry locks nothing. */
   public static final String STORAGE_LISTED = LOCK_PREFIX + "storage-listed";
 
+  /** Counts the commits of entries from a backup, and is part of each. It locks nothing. */
+  public static final String RESTORED = LOCK_PREFIX + "restored";
+
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
 

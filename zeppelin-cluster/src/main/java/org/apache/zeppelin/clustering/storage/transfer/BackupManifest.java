@@ -3,6 +3,9 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Funnels;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
@@ -62,12 +65,18 @@ final class BackupManifest {
     for (String folder : List.of(NoteBackup.NOTES, NoteBackup.CONF)) {
       for (Map.Entry<String, Path> file : NoteFiles.files(backup.resolve(folder)).entrySet()) {
         String name = folder + "/" + file.getKey();
-        if (files.containsKey(name)
-            && NoteFiles.sum(Files.readAllBytes(file.getValue())).equals(files.get(name))) {
+        if (files.containsKey(name) && sum(file.getValue()).equals(files.get(name))) {
           damaged.remove(name);
         }
       }
     }
     return damaged;
+  }
+
+  /** As {@link NoteFiles#sum}, but the file need not fit into the heap. */
+  private static String sum(Path file) throws IOException {
+    Hasher hasher = Hashing.sha256().newHasher();
+    Files.copy(file, Funnels.asOutputStream(hasher));
+    return hasher.hash().toString();
   }
 }

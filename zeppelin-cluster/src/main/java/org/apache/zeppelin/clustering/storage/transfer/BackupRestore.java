@@ -116,12 +116,14 @@ public final class BackupRestore {
             name, name.equals(BackupConf.CREDENTIALS) ? withOwnKey(content, credentials) : content);
       }
     }
+    Optional<byte[]> metadata = metadata(backup, credentials);
     Path staged = places.notebook().resolve(aside.replace(NoteFiles.ASIDE, ".restoring-"));
     Files.createDirectories(places.notebook());
     disk.createDirectory(staged);
     int notes = copyNotes(backup, staged);
     moveAside(List.copyOf(conf.keySet()), List.of(staged, backup.toRealPath()));
     RestoredSettings.of(conf).ifPresent(content -> conf.put(RestoredSettings.FILE, content));
+    metadata.ifPresent(content -> conf.put(RestoredMetadata.FILE, content));
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
       Files.createDirectories(confFile(file.getKey()).getParent());
@@ -134,6 +136,25 @@ public final class BackupRestore {
     out.accept("Notes copied to " + places.notebook() + ": " + notes);
     if (!places.imports()) {
       NoteFiles.substitutes(places.notebook()).forEach(out);
+    }
+  }
+
+  /** Empty for a backup of an earlier release, and if no cluster imports the backup. */
+  private Optional<byte[]> metadata(Path backup, CredentialsFile credentials) throws IOException {
+    Path file = backup.resolve(NoteBackup.CONF).resolve(BackupMetadata.FILE);
+    if (!places.imports() || !Files.exists(file)) {
+      return Optional.empty();
+    }
+    byte[] content = Files.readAllBytes(file);
+    try {
+      return Optional.of(BackupMetadata.decrypted(content, credentials));
+    } catch (IOException | RuntimeException e) {
+      // Without --force, a wrong key or checksum has already ended the command.
+      out.accept(
+          "Runs, logins, API tokens and the users of paragraphs are not restored: "
+              + file
+              + " is damaged, has another key, or is from a later release");
+      return Optional.empty();
     }
   }
 
@@ -325,6 +346,7 @@ public final class BackupRestore {
     }
     conf.forEach(name -> inTheWay.add(confFile(name)));
     inTheWay.add(confFile(RestoredSettings.FILE));
+    inTheWay.add(confFile(RestoredMetadata.FILE));
     for (Path entry : inTheWay) {
       if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
         Path folder = entry.resolveSibling(aside);

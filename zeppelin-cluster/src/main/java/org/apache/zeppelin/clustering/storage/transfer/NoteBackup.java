@@ -31,8 +31,9 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
 /**
  * Writes the notes with their revisions, permissions, interpreter settings and credentials to a
- * directory, in the form that Zeppelin has them in its installation directory. Then it reads all
- * files again. A backup into the same directory writes only what has changed. Any thread may call.
+ * directory, in the form that Zeppelin has them in its installation directory, and the {@link
+ * BackupMetadata}. Then it reads all files again. A backup into the same directory writes only what
+ * has changed. Any thread may call.
  */
 public final class NoteBackup {
 
@@ -64,7 +65,8 @@ public final class NoteBackup {
    * Returns when the directory has everything that was saved before the call and is not lost.
    *
    * @param known what the source is known to lack, as clauses
-   * @return what the backup lacks because it is lost, as clauses; empty if it is complete
+   * @return what the backup lacks because it is lost or too large for the heap, as clauses; empty
+   *     if it is complete
    * @throws IOException if another attempt can give more, with a message for the user
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
@@ -104,6 +106,8 @@ public final class NoteBackup {
     private final List<String> lacks = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
+    private boolean last;
+
     private Run(Path directory, CredentialsFile credentials) {
       this.directory = directory;
       this.credentials = credentials;
@@ -114,10 +118,11 @@ public final class NoteBackup {
       MetadataView view = source.latest();
       // A recovered cluster can lack what a backup of the former one has.
       open(store(view).getValue().getStore().getId() + RecoveryMark.suffix(view));
-      attempt(view, false);
+      attempt(view);
       for (int attempt = 2; attempt <= ATTEMPTS && !problems.isEmpty(); attempt++) {
         view = source.latest();
-        attempt(view, attempt == ATTEMPTS);
+        last = attempt == ATTEMPTS;
+        attempt(view);
       }
       if (!new ImportOrder(store(view)).isComplete()) {
         (source.isStopped() ? lacks : problems)
@@ -160,7 +165,7 @@ public final class NoteBackup {
       new BackupManifest(0, List.of(), former).write(directory);
     }
 
-    private void attempt(MetadataView view, boolean last) throws IOException {
+    private void attempt(MetadataView view) throws IOException {
       files.clear();
       lacks.clear();
       problems.clear();
@@ -182,6 +187,7 @@ public final class NoteBackup {
       paths.forEach((noteId, path) -> forNote(noteId, () -> writeText(view, noteId, path)));
       // The rest takes long, and more notes would be saved meanwhile.
       if (problems.isEmpty() || last) {
+        writeConf(BackupMetadata.FILE, BackupMetadata.of(view, credentials));
         writeHistory(view, paths);
         verify();
       }
@@ -193,6 +199,13 @@ public final class NoteBackup {
         step.run();
       } catch (IOException | RuntimeException e) {
         problems.add("note " + noteId + ": " + e.getMessage());
+      } catch (OutOfMemoryError e) {
+        // If it stayed a problem, one large note would prevent all backups.
+        (last ? lacks : problems)
+            .add(
+                "Note "
+                    + noteId
+                    + ": the heap is too small for its text or a revision. Raise -Xmx, and try again");
       }
     }
 
@@ -223,6 +236,11 @@ public final class NoteBackup {
 
     private void writeText(MetadataView view, String noteId, String path) throws IOException {
       notes.move(noteId, path);
+      String file = NOTES + "/" + notes.name(noteId, path);
+      if (texts.containsKey(noteId) && notes.committedMillis(noteId).isPresent()) {
+        // The text of the last backup stays if the heap is too small for the new one.
+        files.put(file, texts.get(noteId));
+      }
       Entry content = content(view, noteId);
       if (!notes.has(noteId, content.getModifiedMillis()) || !texts.containsKey(noteId)) {
         ContentEntry pointer = content.getValue().getContent();
@@ -234,7 +252,7 @@ public final class NoteBackup {
           return;
         }
       }
-      files.put(NOTES + "/" + notes.name(noteId, path), texts.get(noteId));
+      files.put(file, texts.get(noteId));
     }
 
     private Entry content(MetadataView view, String noteId) throws IOException {

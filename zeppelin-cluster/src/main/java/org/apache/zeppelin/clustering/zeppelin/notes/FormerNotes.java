@@ -114,11 +114,18 @@ public final class FormerNotes {
 
   /** Reads a file itself if it can, because Zeppelin cannot open some of those that it lists. */
   Content read(NoteInfo info) throws IOException {
+    return read(info, List.of());
+  }
+
+  /** The same, but paragraphs keep their last user if it is one of these. */
+  Content read(NoteInfo info, List<String> users) throws IOException {
     String noteId = info.getId();
     Content content;
     if (files.containsKey(noteId)) {
       byte[] file = directory.orElseThrow().read(files.get(noteId));
-      Note note = PersonalCopies.transfer(() -> storage.parse(noteId, new String(file, encoding)));
+      String json = new String(file, encoding);
+      Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
+      ParagraphUsers.keep(note, json, users);
       content = new Content(note, file);
     } else {
       NoteInfo file = listed.get(noteId);

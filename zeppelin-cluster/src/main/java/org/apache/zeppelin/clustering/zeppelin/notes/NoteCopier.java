@@ -131,7 +131,8 @@ final class NoteCopier {
     for (long bytes = 0; notes.hasNext() && taken < together && bytes < BYTES_TOGETHER; taken++) {
       NoteInfo info = notes.next();
       try {
-        FormerNotes.Content content = former.read(info);
+        FormerNotes.Content content =
+            former.read(info, ParagraphUsers.committed(metadata.local(), info.getId()));
         bytes += content.bytes;
         read.put(info.getId(), content);
       } catch (IOException | RuntimeException e) {

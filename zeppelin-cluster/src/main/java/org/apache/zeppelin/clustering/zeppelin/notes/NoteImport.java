@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,7 @@ public final class NoteImport implements Runnable {
   private final NoteCopier copier;
   private final Schedules schedules;
   private final InstallReport report;
+  private final RestoredMetadata restored;
 
   /** Number of notes that were missing after the last attempt. */
   private int left = NOT_TRIED;
@@ -109,7 +111,9 @@ public final class NoteImport implements Runnable {
       Permissions permissions,
       FormerNotes former,
       Schedules schedules,
-      InstallReport report) {
+      InstallReport report,
+      RestoredMetadata restored) {
+    this.restored = restored;
     this.report = report;
     this.metadata = metadata;
     this.servers = servers;
@@ -242,6 +246,8 @@ public final class NoteImport implements Runnable {
     Map<String, String> paths = new TreeMap<>();
     notes.forEach(note -> paths.put(note.getId(), note.getPath()));
     permissions.adopt(paths);
+    // Also before the notes, whose paragraphs keep only committed users.
+    restored.commit();
     List<NoteInfo> toImport = missing(notes);
     if (left == NOT_TRIED && toImport.size() < notes.size()) {
       LOGGER.info(

@@ -3,6 +3,10 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ForwardingSet;
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +87,7 @@ public final class ParagraphUsers {
    * @param noteId from the tree, because a file can contain the id of another note
    */
   Note restore(String noteId, Note note) {
-    List<String> committed = names(metadata.local().get(Keys.paragraphUsers(noteId)));
+    List<String> committed = committed(metadata.local(), noteId);
     for (int i = 0; i < note.getParagraphCount(); i++) {
       Paragraph paragraph = note.getParagraph(i);
       AuthenticationInfo read = paragraph.getAuthenticationInfo();
@@ -96,6 +100,24 @@ public final class ParagraphUsers {
       }
     }
     return note;
+  }
+
+  static List<String> committed(MetadataView view, String noteId) {
+    return names(view.get(Keys.paragraphUsers(noteId)));
+  }
+
+  /** Gives a note that the import has parsed the committed names from its file again. */
+  static void keep(Note note, String json, List<String> committed) {
+    if (committed.isEmpty()) {
+      return;
+    }
+    JsonArray stored = new Gson().fromJson(json, JsonObject.class).getAsJsonArray("paragraphs");
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      JsonElement user = stored.get(i).getAsJsonObject().get("user");
+      if (user != null && user.isJsonPrimitive() && committed.contains(user.getAsString())) {
+        note.getParagraph(i).setAuthenticationInfo(new AuthenticationInfo(user.getAsString()));
+      }
+    }
   }
 
   /**

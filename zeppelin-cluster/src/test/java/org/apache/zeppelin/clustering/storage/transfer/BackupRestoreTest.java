@@ -31,6 +31,7 @@ import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -215,6 +216,30 @@ public class BackupRestoreTest {
         RestoredSettings.read(home.resolve("conf")));
     restore().empty();
     assertEquals(Map.of(), RestoredSettings.read(home.resolve("conf")));
+  }
+
+  @Test
+  public void metadataWaitForTheImportUntilTheNextRestore() throws IOException {
+    disk.entries.put("lock/ran/A/1", EntryValue.lock(new LockEntry("{}", "")));
+    disk.export().write(backup, KEY, List.of());
+    restore().restore(backup, KEY);
+    Path file = home.resolve("conf").resolve(RestoredMetadata.FILE);
+    assertTrue(Files.readString(file).contains("lock/ran/A/1"));
+    restore(false).restore(backup, KEY);
+    assertTrue(Files.notExists(file));
+  }
+
+  @Test
+  public void theNotesComeBackWithDamagedMetadataAndWithout() throws IOException {
+    disk.save("A", "/a", note("a"));
+    export();
+    Path file = Files.writeString(backup.resolve("conf").resolve(BackupMetadata.FILE), "{cut");
+    assertEquals(1, BackupRestore.faults(backup).size());
+    restore().restore(backup, CLEAR);
+    assertTrue(said.toString(), said.get(0).contains("are not restored"));
+    Files.delete(file);
+    restore().restore(backup, CLEAR);
+    assertEquals(Map.of("/a", "a"), imported(home.resolve("notebook")));
   }
 
   @Test

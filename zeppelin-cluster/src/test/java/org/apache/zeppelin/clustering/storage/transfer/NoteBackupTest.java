@@ -5,6 +5,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -144,6 +146,21 @@ public class NoteBackupTest {
     String message = assertThrows(IOException.class, () -> write()).getMessage();
     assertTrue(message, message.contains("n1"));
     assertEquals(Map.of("/other", "two"), stored());
+  }
+
+  @Test
+  public void aNoteThatExceedsTheHeapIsNamedAndKeepsItsLastText() throws IOException {
+    write();
+    notes.save("n1", "/team/plan", "huge");
+    notes.save("n2", "/other", "changed");
+    doThrow(new OutOfMemoryError()).when(source).read(eq("n1"), any());
+    List<String> lacks =
+        new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis)
+            .write(directory, new ZeppelinCredentialsFile(null), List.of());
+    assertEquals(1, lacks.size());
+    assertTrue(lacks.get(0), lacks.get(0).startsWith("Note n1: the heap is too small"));
+    assertEquals(Map.of("/team/plan", "one", "/other", "changed"), stored());
+    assertEquals(List.of(), BackupRestore.faults(directory));
   }
 
   @Test

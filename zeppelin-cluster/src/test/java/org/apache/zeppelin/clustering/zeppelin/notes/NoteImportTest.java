@@ -54,6 +54,7 @@ import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
@@ -133,7 +134,8 @@ public class NoteImportTest {
         },
         new FormerNotes(storage, history, Optional.empty(), StandardCharsets.UTF_8),
         schedules,
-        report(server));
+        report(server),
+        new RestoredMetadata(metadata, folder.getRoot().toPath()));
   }
 
   private InstallReport report() {

@@ -145,6 +145,16 @@ public class ParagraphUsersTest {
   }
 
   @Test
+  public void theImportKeepsOnlyCommittedUsers() {
+    String file = note.toJson();
+    paragraph.setAuthenticationInfo(AuthenticationInfo.ANONYMOUS);
+    ParagraphUsers.keep(note, file, List.of("bob"));
+    assertEquals("anonymous", paragraph.getUser());
+    ParagraphUsers.keep(note, file, List.of("ann", "bob"));
+    assertEquals(file, note.toJson());
+  }
+
+  @Test
   public void theNextOwnerHasEveryField() throws Exception {
     note.setDefaultInterpreterGroup("sample");
     note.getConfig().put("looknfeel", "simple");

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.transfer;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** From the metadata of one cluster to those of a new one. */
+public class BackupMetadataTest {
+
+  private static final CredentialsFile KEY = new ZeppelinCredentialsFile("0123456789abcdef");
+  private static final Pattern PREFIX = Pattern.compile("_PREFIX =\\s+\"([^\"]+)\"");
+  private static final Pattern RECORD =
+      Pattern.compile("\\b(LOCK|STORE|HELIUM)_PREFIX\\s+\\+\\s+\"?([\\w/-]+)");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final FakeNotes former = cluster();
+  private final FakeNotes next = cluster();
+
+  private static FakeNotes cluster() {
+    FakeNotes notes = new FakeNotes();
+    when(notes.metadata.latest()).thenAnswer(call -> notes.metadata.local());
+    commit(notes, Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test")));
+    return notes;
+  }
+
+  private static void commit(FakeNotes notes, Command command) {
+    notes.metadata.commit(List.of(command)).join();
+  }
+
+  private static EntryValue text(String text) {
+    return EntryValue.lock(new LockEntry(text, ""));
+  }
+
+  private static EntryValue token(String recovery) {
+    return EntryValue.token(new TokenEntry("ci", List.of(), 1, 2, recovery, true));
+  }
+
+  private MetadataView restore() throws IOException {
+    Path file = folder.getRoot().toPath().resolve(RestoredMetadata.FILE);
+    Files.write(
+        file, BackupMetadata.decrypted(BackupMetadata.of(former.metadata.local(), KEY), KEY));
+    new RestoredMetadata(next.metadata, file.getParent()).commit();
+    assertFalse(Files.exists(file));
+    return next.metadata.local();
+  }
+
+  /** The prefixes in Keys, and the kinds of records that share one of them. */
+  private static Set<String> kinds() throws IOException {
+    Set<String> kinds = new TreeSet<>();
+    try (Stream<Path> files =
+        Files.walk(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toArray(Path[]::new)) {
+        String source = Files.readString(file);
+        if (file.endsWith("Keys.java")) {
+          PREFIX.matcher(source).results().forEach(found -> kinds.add(found.group(1)));
+        }
+        RECORD
+            .matcher(source)
+            .results()
+            .forEach(
+                found -> kinds.add(found.group(1).toLowerCase(Locale.ROOT) + "/" + found.group(2)));
+      }
+    }
+    kinds.removeAll(Set.of(Keys.LOCK_PREFIX, Keys.STORE_PREFIX, Keys.HELIUM_PREFIX));
+    return kinds;
+  }
+
+  @Test
+  public void eachKindOfKeyIsCarriedOrDeclared() throws IOException {
+    Set<String> carried = kinds();
+    carried.removeIf(kind -> !BackupMetadata.carries(kind));
+    assertEquals(
+        "Add a new kind here if it is valid in another cluster, or else to BackupMetadata",
+        Set.of(
+            "client/",
+            "home/",
+            "last-used/",
+            "lock/author/",
+            "lock/ran/",
+            "login/",
+            "paragraph-users/",
+            "token/"),
+        carried);
+  }
+
+  @Test
+  public void eachStoredPartOfANoteIsInTheBackup() {
+    assertEquals(
+        "NoteBackup must write a new part",
+        "[NOTE, REVISIONS, PATCH]",
+        Arrays.toString(ContentEntry._Fields.values()));
+  }
+
+  @Test
+  public void endedRunsKeepTheirOrderAndRunningOnesStayBehind() throws IOException {
+    former.put("lock/ran/A/z", text("früher"));
+    former.put("lock/ran/A/a", text("later"));
+    former.put("lock/ran/B/b", text("other"));
+    former.put("lock/ran/C/c", text("x".repeat(40_000)));
+    former.put("lock/run/A", text("running"));
+    MetadataView view = restore();
+    assertEquals(text("früher"), view.get("lock/ran/A/z").orElseThrow().getValue());
+    long first = view.version("lock/ran/A/z");
+    assertEquals(first, view.version("lock/ran/B/b"));
+    assertEquals("too large for that commit", first + 1, view.version("lock/ran/C/c"));
+    assertEquals(first + 2, view.version("lock/ran/A/a"));
+    assertEquals(0, view.version("lock/run/A"));
+  }
+
+  @Test
+  public void tokensKeepTheirExpiryAndTheirEndByARecovery() throws IOException {
+    former.put("token/before", token(""));
+    commit(former, RecoveryMark.set(former.metadata.local(), ClusterIdentity.NEW.completed(1)));
+    former.put("token/after", token(RecoveryMark.suffix(former.metadata.local())));
+    MetadataView view = restore();
+    assertEquals(
+        token(RecoveryMark.suffix(view)), view.get("token/after").orElseThrow().getValue());
+    assertEquals(token("ended"), view.get("token/before").orElseThrow().getValue());
+  }
+
+  @Test
+  public void aRepeatedImportUndoesNoChange() throws IOException {
+    former.put("token/revoked", token(""));
+    former.put("lock/author/r", text("ann"));
+    next.put("lock/author/r", text("bob"));
+    assertEquals(1, restore().list(Keys.TOKEN_PREFIX).size());
+    commit(next, EntryCommands.remove("token/revoked"));
+    MetadataView view = restore();
+    assertEquals(List.of(), view.list(Keys.TOKEN_PREFIX));
+    assertEquals(text("bob"), view.get("lock/author/r").orElseThrow().getValue());
+  }
+
+  @Test
+  public void theFileNeedsTheKeyOfTheCredentials() throws IOException {
+    former.put("token/digest", token(""));
+    byte[] file = BackupMetadata.of(former.metadata.local(), KEY);
+    assertFalse(new String(file, StandardCharsets.UTF_8).contains("digest"));
+    CredentialsFile none = new ZeppelinCredentialsFile(null);
+    assertThrows(IOException.class, () -> BackupMetadata.decrypted(file, none));
+  }
+}
