@@ -146,16 +146,25 @@ public final class BackupRestore {
       return Optional.empty();
     }
     byte[] content = Files.readAllBytes(file);
+    String name = NoteBackup.CONF + "/" + BackupMetadata.FILE;
+    // A damaged entry can block the import. An earlier release leaves an outdated file in place.
+    if (BackupManifest.read(backup)
+        .filter(manifest -> manifest.finishedMillis != 0)
+        .filter(manifest -> !NoteFiles.sum(content).equals(manifest.files.get(name)))
+        .isPresent()) {
+      return withoutMetadata(file + " is damaged, or is left from an older backup");
+    }
     try {
       return Optional.of(BackupMetadata.decrypted(content, credentials));
     } catch (IOException | RuntimeException e) {
       // Without --force, a wrong key or checksum has already ended the command.
-      out.accept(
-          "Runs, logins, API tokens and the users of paragraphs are not restored: "
-              + file
-              + " is damaged, has another key, or is from a later release");
-      return Optional.empty();
+      return withoutMetadata(file + " is damaged, has another key, or is from a later release");
     }
+  }
+
+  private Optional<byte[]> withoutMetadata(String reason) {
+    out.accept("Runs, logins, API tokens and the users of paragraphs are not restored: " + reason);
+    return Optional.empty();
   }
 
   /** Names the notes of a backup that a plain Zeppelin lists under a substitute, as sentences. */

@@ -243,6 +243,28 @@ public class BackupRestoreTest {
   }
 
   @Test
+  public void damagedMetadataStayBehindEvenIfTheyCanBeParsed() throws IOException {
+    disk.entries.put("lock/ran/A/1", EntryValue.lock(new LockEntry("{}", "")));
+    export();
+    Path file = backup.resolve("conf").resolve(BackupMetadata.FILE);
+    Files.writeString(file, Files.readString(file).replace("lock/", "lokk/"));
+    restore().restore(backup, CLEAR);
+    assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
+  }
+
+  @Test
+  public void metadataStayBehindIfAnEarlierReleaseHasReusedTheDirectory() throws IOException {
+    disk.entries.put("lock/ran/A/1", EntryValue.lock(new LockEntry("{}", "")));
+    export();
+    BackupManifest manifest = BackupManifest.read(backup).orElseThrow();
+    manifest.files.remove("conf/" + BackupMetadata.FILE);
+    manifest.write(backup);
+    assertEquals(List.of(), BackupRestore.faults(backup));
+    restore().restore(backup, CLEAR);
+    assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
+  }
+
+  @Test
   public void generatedNotesComeBackTheSame() throws Exception {
     Random random = new Random(31);
     Map<String, String> notes = new TreeMap<>();
