@@ -164,6 +164,12 @@ final class BackupMetadata {
     return clear.toByteArray();
   }
 
+  /** Whether a result of {@link #decrypted} has a login or an API token. */
+  static boolean admitsUsers(byte[] clear) {
+    String text = new String(clear, StandardCharsets.UTF_8);
+    return text.contains('"' + Keys.LOGIN_PREFIX) || text.contains('"' + Keys.TOKEN_PREFIX);
+  }
+
   /** Returns the values in a decrypted line, by key. */
   static Map<String, EntryValue> parse(String line) throws IOException {
     Map<String, EntryValue> values = new TreeMap<>();

@@ -134,6 +134,11 @@ public final class BackupRestore {
     }
     Files.delete(staged);
     out.accept("Notes copied to " + places.notebook() + ": " + notes);
+    if (metadata.isPresent() && BackupMetadata.admitsUsers(metadata.get())) {
+      out.accept(
+          "The logins and API tokens of the backup are valid again. After the start, revoke those"
+              + " that were ended since: see 'zeppelin-cluster tokens'.");
+    }
     if (!places.imports()) {
       NoteFiles.substitutes(places.notebook()).forEach(out);
     }

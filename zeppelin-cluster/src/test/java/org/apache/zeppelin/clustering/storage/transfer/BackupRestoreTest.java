@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -240,6 +241,18 @@ public class BackupRestoreTest {
     Files.delete(file);
     restore().restore(backup, CLEAR);
     assertEquals(Map.of("/a", "a"), imported(home.resolve("notebook")));
+  }
+
+  @Test
+  public void theCommandWarnsOfLoginsThatComeBack() throws IOException {
+    export();
+    restore().restore(backup, CLEAR);
+    assertFalse(said.toString().contains("are valid again"));
+    disk.entries.put(
+        "login/digest", EntryValue.login(new LoginEntry(1, 1, -1, List.of(), Map.of())));
+    export();
+    restore().restore(backup, CLEAR);
+    assertTrue(said.toString().contains("are valid again"));
   }
 
   @Test
