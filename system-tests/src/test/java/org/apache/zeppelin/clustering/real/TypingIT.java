@@ -94,7 +94,8 @@ public class TypingIT {
     Typist typist = ALL.get(0);
     typist.run(0);
     String box = "probe.box('" + typist.paragraphs.get(0) + "').textContent";
-    typist.await("the first run", () -> typist.ask(box), text -> text.contains("FINISHED"));
+    // The typed words are no command of the interpreter.
+    typist.await("the first run", () -> typist.ask(box), text -> text.contains("ERROR"));
     assertTrue(typist.ask("probe.log").contains("witness"));
   }
 
