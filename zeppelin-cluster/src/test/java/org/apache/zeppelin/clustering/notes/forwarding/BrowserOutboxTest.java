@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -24,7 +25,7 @@ public class BrowserOutboxTest {
 
   private static final String LARGE = "x".repeat(1_000_000);
 
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private ExecutorService threads = Executors.newCachedThreadPool();
   private final ClusterService.Iface server = Mockito.mock(ClusterService.Iface.class);
   private final List<String> received = new ArrayList<>();
   private int refusals;
@@ -141,6 +142,8 @@ public class BrowserOutboxTest {
 
   @Test
   public void anErrorLosesOnlyTheMessagesOfItsBatch() throws Exception {
+    // Each batch ends before the next message, which could otherwise share its thread.
+    threads = MoreExecutors.newDirectExecutorService();
     errors = 1;
     BrowserOutbox outbox = outbox();
     outbox.add(new BrowserText(1, "lost"));
