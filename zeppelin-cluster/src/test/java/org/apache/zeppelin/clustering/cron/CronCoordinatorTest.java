@@ -5,6 +5,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -77,7 +78,7 @@ public class CronCoordinatorTest {
     final TestNode node;
     final Map<String, String> schedules = new ConcurrentHashMap<>();
     final CronCoordinator firings;
-    final AtomicInteger uses = new AtomicInteger();
+    final Multiset<String> uses = ConcurrentHashMultiset.create();
 
     volatile String removed = "";
     volatile boolean unreachable;
@@ -113,7 +114,7 @@ public class CronCoordinatorTest {
       }
       Optional<String> other = otherOwner(noteId, certain);
       if (other.isEmpty()) {
-        uses.incrementAndGet();
+        uses.add(noteId);
       }
       return other;
     }
@@ -127,7 +128,7 @@ public class CronCoordinatorTest {
 
     @Override
     public void end(String noteId) {
-      uses.decrementAndGet();
+      assertTrue("the note is not in use", uses.remove(noteId));
     }
 
     private Optional<String> otherOwner(String noteId, boolean certain) {
@@ -200,7 +201,7 @@ public class CronCoordinatorTest {
     }
 
     private void begin() throws IOException {
-      assertEquals("the note must be in use while it runs", 1, uses.get());
+      assertEquals("the note must be in use while it runs", 1, uses.count(NOTE));
       firings.begins(NOTE);
       runs.add(entry().getRunMillis());
     }
@@ -324,14 +325,14 @@ public class CronCoordinatorTest {
   @Test
   public void aNoteIsInUseFromTheStartToTheEndOfItsRun() throws Exception {
     local(0).hold(NOTE, 1);
-    assertEquals(1, local(0).uses.get());
+    assertEquals(1, local(0).uses.size());
     local(0).decide(NOTE, 2);
-    assertEquals("a skipped firing does not use the note", 1, local(0).uses.get());
+    assertEquals("a skipped firing does not use the note", 1, local(0).uses.size());
     local(0).ended(NOTE);
-    assertEquals(0, local(0).uses.get());
+    assertEquals(0, local(0).uses.size());
     local(0).unscheduled.add(3L);
     local(0).onFiring(3);
-    assertEquals(0, local(0).uses.get());
+    assertEquals(0, local(0).uses.size());
     assertEquals("a changed schedule skips no run", List.of(2L), skipped);
   }
 
@@ -431,7 +432,7 @@ public class CronCoordinatorTest {
     // The state machine deletes the firing together with the note.
     Blocking.await(nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.firing(NOTE)))));
     local(0).ended(NOTE);
-    assertEquals(0, local(0).uses.get());
+    assertEquals(0, local(0).uses.size());
   }
 
   @Test
@@ -570,7 +571,7 @@ public class CronCoordinatorTest {
       TestNodes.await("the firing is taken", () -> local(0).firings.of(noteId).hasRun());
     }
     assertEquals(List.of(), others);
-    assertEquals("notes that wait can move", 1, local(0).uses.get());
+    assertEquals("notes that wait can move", 1, local(0).uses.size());
 
     local(0).ended(LONG);
 
