@@ -67,7 +67,10 @@ public class OwnerCrashIT {
             "--shiro",
             shiro.toString(),
             "--set",
-            "zeppelin.notebook.cron.enable=true");
+            "zeppelin.notebook.cron.enable=true",
+            // Otherwise the large note makes the owner save and release all notes before its crash.
+            "--set",
+            "zeppelin.cluster.note.idle.max.bytes=1000000000");
     cluster = cluster.asSoonAsPossible(3, "ann", "spring");
     cluster.awaitOnline(3);
     // First, because a backup saves the changes of all notes.
