@@ -136,8 +136,9 @@ public final class BackupRestore {
     out.accept("Notes copied to " + places.notebook() + ": " + notes);
     if (metadata.isPresent() && BackupMetadata.admitsUsers(metadata.get())) {
       out.accept(
-          "The logins and API tokens of the backup are valid again. After the start, revoke those"
-              + " that were ended since: see 'zeppelin-cluster tokens'.");
+          "The logins and API tokens of the backup are valid again. When the cluster has imported"
+              + " the notes, end those that were ended since: with 'zeppelin-cluster tokens', or"
+              + " with DELETE /api/cluster/logins/{user}.");
     }
     if (!places.imports()) {
       NoteFiles.substitutes(places.notebook()).forEach(out);

@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -250,6 +251,15 @@ public class BackupRestoreTest {
     assertFalse(said.toString().contains("are valid again"));
     disk.entries.put(
         "login/digest", EntryValue.login(new LoginEntry(1, 1, -1, List.of(), Map.of())));
+    export();
+    restore().restore(backup, CLEAR);
+    assertTrue(said.toString().contains("are valid again"));
+  }
+
+  @Test
+  public void theCommandWarnsOfTokensThatComeBack() throws IOException {
+    disk.entries.put(
+        "token/digest", EntryValue.token(new TokenEntry("ci", List.of(), 1, 2, "", true)));
     export();
     restore().restore(backup, CLEAR);
     assertTrue(said.toString().contains("are valid again"));
