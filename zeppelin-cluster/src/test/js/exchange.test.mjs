@@ -74,6 +74,17 @@ scenario('text of a removed paragraph is kept, and its lost run is reported', (w
   assert.match(tab.told.join(), /was not run/);
 });
 
+scenario('a run that the owner skips is reported, and its text is saved', (world, tab) => {
+  tab.run('n1');
+  world.settle();
+  world.owner.overtaken = true;
+  tab.type('n1', 'mine');
+  tab.run('n1');
+  world.settle();
+  assert.deepEqual([world.texts()[0], tab.editor('n1').text, tab.handedBack.filter(Boolean)], ['mine', 'mine', []]);
+  assert.match(tab.told.join(), /^Your paragraph was not run. Another request/);
+});
+
 scenario('a paragraph that its author removes stays removed', (world, tab) => {
   tab.type('n1', 'mine');
   tab.send('PARAGRAPH_REMOVE', {id: 'n1'});

@@ -21,6 +21,8 @@ export class Owner {
     this.unsaved = [];
     this.runs = [];
     this.process = 1;
+    /** Somebody else queues each paragraph first. */
+    this.overtaken = false;
     /** The ids of the runs that processes have accepted. */
     this.accepted = new Set();
     /** The runs that have ended with an error, because their witness is gone. */
@@ -115,7 +117,9 @@ export class Owner {
       send('ERROR_INFO', {info: 'No disk'});
       return tell(op === 'RUN_PARAGRAPH' ? 'again' : 'failed', {reason: 'No disk'});
     }
-    if (op === 'RUN_PARAGRAPH') {
+    if (op === 'RUN_PARAGRAPH' && witnessed && this.overtaken) {
+      tell('skipped');
+    } else if (op === 'RUN_PARAGRAPH') {
       paragraph.dateStarted = `${page} ${number}`;
       if (!witnessed) {
         tell('witness', {text: String(this.process)});

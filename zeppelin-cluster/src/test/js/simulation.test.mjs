@@ -92,7 +92,7 @@ function simulate(world, random, fault, type) {
   }
   assert.deepEqual(owner.note.paragraphs.flatMap(({label}) => label ?? []).sort(), inserted.sort());
   assert.equal(new Set(owner.runs.map(({label}) => label)).size, owner.runs.length, 'a run is repeated');
-  const givenUp = told.filter((each) => each.includes('was not run'));
+  const givenUp = told.filter((each) => /was not (run|repeated)/.test(each));
   const ended = new Set([...owner.runs, ...owner.doubted].map(({label}) => label)).size + givenUp.length;
   assert.ok(ended >= runs, 'a run is lost without a word');
   assert.ok(ended - givenUp.filter((each) => each.includes('may have run')).length <= runs, 'a run is denied');
@@ -118,7 +118,7 @@ for (const fault of Object.keys(FAULTS)) {
       tab.type(id, text.replace(`${user}<${old}`, `${user}<${typed[id][user]}`));
     });
     assert.deepEqual(world.texts().filter(Boolean), [whole(typed.n1), whole(typed.n2)]);
-    assert.deepEqual(told.filter((each) => !/was not run|lost while it started/.test(each)), []);
+    assert.deepEqual(told.filter((each) => !/was not (run|repeated)|lost while it started/.test(each)), []);
   }));
 
   test(`users who type at the same places lose nothing: ${fault}`, () => trials(6, (random) => {

@@ -156,12 +156,16 @@ public class ShortParagraphsIT {
 
   private void transmit(Browser page, String op, String id, String text, String run)
       throws Exception {
+    send(page, op, id, text, run);
+    awaitReceipt(page, "saved");
+  }
+
+  private void send(Browser page, String op, String id, String text, String run) throws Exception {
     page.say(
         op,
         json(Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of())),
         "change " + name + " " + round + " " + ++number,
         run);
-    awaitReceipt(page, "saved");
   }
 
   private Browser open(String note) throws Exception {
@@ -253,6 +257,35 @@ public class ShortParagraphsIT {
       assertEquals(2, Files.readAllLines(runs).size());
       run(page, note, code, nextRun(page));
       assertEquals(3, Files.readAllLines(runs).size());
+    }
+  }
+
+  @Test
+  public void aRepeatedRunBehindAnotherOneIsRefused() throws Exception {
+    Path runs = FOLDER.getRoot().toPath().resolve("overtaken");
+    Path end = FOLDER.getRoot().toPath().resolve("other-end");
+    String code = "%sample append " + runs + " ran";
+    String note = cluster.note(1, "overtaken", "%md first", "%md last");
+    String id = cluster.paragraphIds(1, note).get(0);
+    try (Browser page = open(note)) {
+      run(page, note, "%sample echo names the witness", nextRun(page));
+      String executed = nextRun(page);
+      run(page, note, code, executed);
+      try (Browser other = Browser.open(cluster, 1, note)) {
+        other.run(id, "%sample wait " + end);
+        other.awaitStatus(id, "RUNNING");
+        try {
+          send(page, "RUN_PARAGRAPH", id, code, executed);
+          awaitReceipt(page, "refused");
+        } finally {
+          Files.writeString(end, "");
+        }
+        other.awaitStatus(id, "FINISHED");
+      }
+      assertEquals(
+          "%sample wait " + end, cluster.paragraphOf(1, note, id).get("text").getAsString());
+      cluster.run(1, "%sample echo follows all queued runs").success();
+      assertEquals(1, Files.readAllLines(runs).size());
     }
   }
 

@@ -70,7 +70,7 @@ public interface ClusterRuns {
    * idle process of this interpreter is about to be stopped.
    *
    * @param interpreterGroupId of a client session; null for any other run
-   * @return must be run afterwards
+   * @return must be run afterwards; null if the paragraph must not be queued
    */
   Runnable submits(Paragraph paragraph, String interpreterGroupId);
 

@@ -191,14 +191,20 @@ final class NotebookHooks {
   static final class Submit {
     private Submit() {}
 
-    @Advice.OnMethodEnter
-    static Runnable enter(@Advice.This Paragraph paragraph, @Advice.Argument(0) String group) {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.This Paragraph paragraph,
+        @Advice.Argument(0) String group,
+        @Advice.Local("submitted") Runnable submitted) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.runs().submits(paragraph, group);
+      if (cluster != null) {
+        submitted = cluster.runs().submits(paragraph, group);
+      }
+      return cluster != null && submitted == null;
     }
 
     @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter Runnable submitted) {
+    static void exit(@Advice.Local("submitted") Runnable submitted) {
       if (submitted != null) {
         submitted.run();
       }

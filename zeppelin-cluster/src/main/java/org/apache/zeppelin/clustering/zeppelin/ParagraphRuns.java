@@ -130,7 +130,19 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public Runnable submits(Paragraph submitted, String interpreterGroupId) {
-    member.get().pageTurns().submits(submitted);
+    Runnable leave = enterGate(submitted, interpreterGroupId);
+    Optional<Runnable> queued = member.get().pageTurns().submits(submitted);
+    if (queued.isEmpty()) {
+      leave.run();
+      return null;
+    }
+    return () -> {
+      queued.get().run();
+      leave.run();
+    };
+  }
+
+  private Runnable enterGate(Paragraph submitted, String interpreterGroupId) {
     if (interpreterGroupId == null) {
       member.get().interpreters().replacement().before(submitted);
     }

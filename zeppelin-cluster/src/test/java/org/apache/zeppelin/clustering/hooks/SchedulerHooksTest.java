@@ -304,6 +304,22 @@ public class SchedulerHooksTest {
     }
   }
 
+  @Test
+  public void paragraphStaysUntouchedIfTheClusterSkipsItsRun() throws Exception {
+    weave(Paragraph.class);
+    try {
+      Paragraph paragraph = paragraph(job -> {});
+      when(ClusterHooks.cluster().runs().submits(any(), any()))
+          .thenReturn(null, () -> events.add("submitted"));
+      assertFalse(paragraph.execute(false));
+      assertEquals(Job.Status.READY, paragraph.getStatus());
+      assertTrue(paragraph.execute(false));
+      assertEquals(List.of("submitted"), events);
+    } finally {
+      reloading.reset(Paragraph.class);
+    }
+  }
+
   /** Returns a paragraph whose scheduler passes it to the consumer on another thread. */
   private Paragraph paragraph(Consumer<Job<?>> run) {
     Interpreter bound = mock(Interpreter.class, RETURNS_DEEP_STUBS);

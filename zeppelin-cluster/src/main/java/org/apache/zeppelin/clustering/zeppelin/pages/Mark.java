@@ -36,6 +36,8 @@ public final class Mark {
     SAVED,
     /** Names a process for the next runs; see {@link PageRun}. */
     WITNESS,
+    /** Precedes {@link #DONE} if only the text of a run is taken, because it might run twice. */
+    SKIPPED,
     /** Not executed, because the paragraph has another text. */
     STALE,
     /** Not executed. The page begins a new round, and sends the message again. */

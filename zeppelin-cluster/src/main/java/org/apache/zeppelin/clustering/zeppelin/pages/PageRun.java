@@ -72,6 +72,11 @@ public final class PageRun {
     credentials = OptionalLong.of(credentialsIndex);
   }
 
+  /** Whether only its id keeps this run from being executed twice. */
+  boolean needsId() {
+    return credentials.isPresent() || (repeated && witness.isPresent());
+  }
+
   /** The index of {@link #beginsUnsaved}; empty if the run was saved first. */
   public OptionalLong credentialsIndex() {
     return credentials;

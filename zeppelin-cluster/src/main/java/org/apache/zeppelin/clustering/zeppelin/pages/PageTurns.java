@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.MapMaker;
+import com.google.common.collect.Multiset;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -72,6 +74,9 @@ public final class PageTurns {
     /** The runs in Zeppelin's queue, by the id of their paragraph. */
     private final Map<String, PageRun> queued = new ConcurrentHashMap<>();
 
+    /** The paragraphs on their way into the queue. Their status may not show that yet. */
+    private final Multiset<String> submitting = ConcurrentHashMultiset.create();
+
     private Desk(Note note) {
       ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
     }
@@ -107,6 +112,11 @@ public final class PageTurns {
         desk.ledger.record(page, number);
         note.getInfo().put(RECEIPTS, desk.ledger.text());
       }
+    }
+
+    private boolean hasOtherJob() {
+      return paragraph != null
+          && (desk.submitting.contains(paragraph.getId()) || isBusy(paragraph));
     }
 
     private void allowSaves() {
@@ -232,8 +242,8 @@ public final class PageTurns {
       discard();
       return false;
     }
-    if (turn.mark.mayHaveRun() && (isBusy(turn.paragraph) || turn.note.isPersonalizedMode())) {
-      // The run would reach its witness without its id.
+    if (turn.mark.mayHaveRun() && (turn.hasOtherJob() || turn.note.isPersonalizedMode())) {
+      // Before Zeppelin sets the text, which a job in the queue would execute.
       refused("The paragraph runs already, or the note was personalised meanwhile");
       return false;
     }
@@ -288,38 +298,59 @@ public final class PageTurns {
   /** Call this if the save before a run of code could be postponed. Empty if it must not be. */
   public Optional<PageRun> runsCode() {
     Turn turn = turns.get();
-    if (turn == null || !turn.changes || turn.paragraph == null || isBusy(turn.paragraph)) {
+    if (turn == null || !turn.changes || turn.paragraph == null || turn.hasOtherJob()) {
       return Optional.empty();
     }
+    turn.run = newRun(turn);
+    return Optional.of(turn.run);
+  }
+
+  private PageRun newRun(Turn turn) {
     // A run that is cancelled in the queue must not keep its note in memory.
     WeakReference<Note> note = new WeakReference<>(turn.note);
     Mark mark = turn.mark;
     Consumer<String> out = turn.out;
-    turn.run =
-        new PageRun(
-            turn.page,
-            mark,
-            turn.note.getId() + " " + turn.paragraph.getIntpText(),
-            name -> out.accept(mark.receipt(Outcome.WITNESS, Map.of("text", name))),
-            () -> save(note.get()));
-    return Optional.of(turn.run);
+    return new PageRun(
+        turn.page,
+        mark,
+        turn.note.getId() + " " + turn.paragraph.getIntpText(),
+        name -> out.accept(mark.receipt(Outcome.WITNESS, Map.of("text", name))),
+        () -> save(note.get()));
   }
 
-  /** Call this before Zeppelin queues a paragraph, on any thread. */
-  public void submits(Paragraph paragraph) {
+  /**
+   * Call this before Zeppelin queues a paragraph, on any thread. Two jobs of one paragraph cannot
+   * be told apart, so a second one gets no {@link PageRun}.
+   *
+   * @return must be run afterwards; empty if the paragraph must not be queued
+   */
+  public Optional<Runnable> submits(Paragraph paragraph) {
     Desk desk = desks.get(paragraph.getNote());
-    if (desk != null && !isBusy(paragraph)) {
-      // Also replaces a run that was skipped or cancelled.
-      Turn turn = turns.get();
-      desk.queued.compute(paragraph.getId(), (id, former) -> turn == null ? null : turn.run);
+    if (desk == null) {
+      return Optional.of(() -> {});
     }
+    String id = paragraph.getId();
+    Turn turn = turns.get();
+    boolean alone = desk.submitting.add(id, 1) == 0 && !isBusy(paragraph);
+    PageRun run = alone && turn != null ? turn.run : null;
+    if (run == null
+        && turn != null
+        && turn.paragraph != null
+        && Objects.requireNonNullElseGet(turn.run, () -> newRun(turn)).needsId()) {
+      desk.submitting.remove(id);
+      turn.tell(Outcome.SKIPPED, Map.of());
+      return Optional.empty();
+    }
+    if (alone) {
+      // Also replaces a run that was disabled or cancelled.
+      desk.queued.compute(id, (key, former) -> run);
+    }
+    return Optional.of(() -> desk.submitting.remove(id));
   }
 
-  /** Two jobs of one paragraph cannot be told apart, so a second one gets no {@link PageRun}. */
   private static boolean isBusy(Paragraph paragraph) {
-    return paragraph != null
-        && (paragraph.getStatus() == Job.Status.PENDING
-            || paragraph.getStatus() == Job.Status.RUNNING);
+    Job.Status status = paragraph.getStatus();
+    return status == Job.Status.PENDING || status == Job.Status.RUNNING;
   }
 
   /** Call this once when a paragraph leaves the queue. Empty unless it is of {@link #runsCode}. */

@@ -53,6 +53,14 @@ export function doubt({first}) {
   return first?.witnesses.length ? ' An attempt before the interruption may have run it. Check its effects.' : '';
 }
 
+/**
+ * @param {Request} request a run that is given up
+ * @param {string} reason
+ */
+export function notRun(request, reason) {
+  return `${doubt(request) ? 'Your run was not repeated' : 'Your paragraph was not run'}. ${reason}.${doubt(request)}`;
+}
+
 /** One open note. Its editors show the texts of the owner with the changes of the user on top. */
 export class Edits {
   /**
@@ -387,7 +395,7 @@ export class Edits {
       if (request.state === 'new') {
         this.requests.splice(this.requests.indexOf(request), 1);
         if (request.message.op === 'RUN_PARAGRAPH') {
-          this.page.tell(`Your paragraph was not run. The note does not have it any more.${doubt(request)}`);
+          this.page.tell(notRun(request, 'The note does not have the paragraph any more'));
         }
       }
     }

@@ -2,7 +2,7 @@
 /* Delivers each message of a page once, across connections and owners. Has no clock, socket or DOM.
  * docs/design/pages.md describes the protocol. */
 
-import {Edits, doubt} from './edits.js';
+import {Edits, doubt, notRun} from './edits.js';
 import {fillIn, longTexts} from './note.js';
 
 /**
@@ -191,13 +191,21 @@ export class Exchange {
       return true;
     }
     if (edit) {
-      request.message = {op: 'COMMIT_PARAGRAPH', data: {...message.data, noteId: this.noteId()}};
-      this.page.tell(`Your paragraph was not run. ${reason}.${doubt(request)}`);
-      request.first = undefined;
+      this.keepOnlyText(request, reason);
     } else {
       this.abandon([request], reason);
     }
     return edit !== undefined;
+  }
+
+  /**
+   * @param {Request} request a run
+   * @param {string} reason
+   */
+  keepOnlyText(request, reason) {
+    request.message = {op: 'COMMIT_PARAGRAPH', data: {...request.message.data, noteId: this.noteId()}};
+    this.page.tell(notRun(request, reason));
+    request.first = undefined;
   }
 
   /** @param {Request} request */
@@ -399,7 +407,7 @@ export class Exchange {
       this.endOpening(receipt, interrupted);
     } else if (number === this.probe && !interrupted) {
       this.probe = -1;
-    } else if (request && (this.phase === 'open' || request.kind !== 'change' || outcome === 'again')) {
+    } else if (request && (this.phase === 'open' || request.kind !== 'change' || ['again', 'skipped'].includes(outcome))) {
       this.endRequest(request, receipt);
     }
     if (interrupted && number > this.round && this.phase === 'open') {
@@ -442,13 +450,16 @@ export class Exchange {
    * @param {Receipt} receipt
    */
   endRequest(request, {outcome, text, reason}) {
-    if (['again', 'stale', 'refused'].includes(outcome) && request.first?.number === request.number) {
+    if (['again', 'stale', 'refused', 'skipped'].includes(outcome) && request.first?.number === request.number) {
       request.first = undefined;
     }
     if (outcome === 'again' || outcome === 'stale') {
       request.state = 'new';
       /* A text that does not survive its transmission would be stale for ever. */
       request.attempts -= Number(outcome === 'again' || text !== request.edit?.base);
+    } else if (outcome === 'skipped') {
+      this.keepOnlyText(request, 'Another request has started it, or has personalised the note, at the same moment');
+      this.edits?.showAgain();
     } else if (outcome === 'failed') {
       if (request.kind === 'command') {
         this.remove(request);
@@ -507,7 +518,8 @@ export class Exchange {
       if (text) {
         this.page.tell(`This text was not saved. ${reason}.${doubt(request)}`, {id: edit?.id ?? text, text});
       } else if (!explained) {
-        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.${doubt(request)}`);
+        const verb = doubt(request) ? 'repeated' : 'executed';
+        this.page.tell(`Zeppelin has not ${verb} ${this.describe(request)}. ${reason}.${doubt(request)}`);
       }
     }
     if (requests.some(({message}) => message.op.startsWith('RUN_'))) {
