@@ -19,12 +19,14 @@ package org.apache.zeppelin.clustering.metadata;
  *   <tr><td>6</td><td>4 with types and keys for the records of warm, idle and ended
  *       processes; the fields for a silent process and its machine; API tokens</td></tr>
  *   <tr><td>7</td><td>5 and 6 together, with the patches of notes</td></tr>
+ *   <tr><td>8</td><td>6 with the records of jobs</td></tr>
+ *   <tr><td>9</td><td>7 and 8 together</td></tr>
  * </table>
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 7;
+  public static final int UNDERSTOOD = 9;
 
   /** The first format that has notes on the disks of the servers. */
   public static final int OWN_NOTES = 3;
@@ -32,11 +34,14 @@ public final class Format {
   /** The first format with commands for the tree of notes. */
   public static final int TREE = 4;
 
-  /** The first format with typed records of processes, and the last for a shared storage. */
+  /** The first format with typed records of processes. */
   public static final int RECORDS = 6;
 
   /** The first format in which the pointer to a note can have a patch. */
   public static final int PATCHES = 7;
+
+  /** The first format in which all servers continue jobs, and the last for a shared storage. */
+  public static final int JOBS = 8;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");
@@ -59,7 +64,7 @@ public final class Format {
 
   /** Returns whether the tree of notes in this format is that of a shared storage. */
   public static boolean hasSharedTree(int format) {
-    return format == TREE || format == RECORDS;
+    return format == TREE || format == RECORDS || format == JOBS;
   }
 
   /** Returns the highest format that two servers both support. */

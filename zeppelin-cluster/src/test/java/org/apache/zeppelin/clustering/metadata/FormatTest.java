@@ -30,7 +30,11 @@ public class FormatTest {
           6,
           Set.of(1, 2, 4, 6),
           7,
-          Set.of(1, 2, 3, 4, 5, 6, 7));
+          Set.of(1, 2, 3, 4, 5, 6, 7),
+          8,
+          Set.of(1, 2, 4, 6, 8),
+          9,
+          Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9));
 
   @Test
   public void theCommonFormatIsTheHighestThatBothSupport() {
@@ -61,6 +65,6 @@ public class FormatTest {
 
   @Test
   public void theOddFormatsFrom3HaveOwnNotes() {
-    assertEquals(Set.of(3, 5, 7), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
+    assertEquals(Set.of(3, 5, 7, 9), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
   }
 }

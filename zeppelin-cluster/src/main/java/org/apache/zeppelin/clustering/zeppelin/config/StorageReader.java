@@ -64,6 +64,6 @@ final class StorageReader {
    * server whose setting differs from that of the cluster gets no session, and writes no notes.
    */
   static int format(boolean ownStorage) {
-    return ownStorage ? Format.UNDERSTOOD : Format.RECORDS;
+    return ownStorage ? Format.UNDERSTOOD : Format.JOBS;
   }
 }

@@ -133,7 +133,7 @@ public class StorageReaderTest {
 
   @Test
   public void eachStorageHasItsOwnFormatOfTheMetadata() {
-    assertEquals(6, StorageReader.format(false));
+    assertEquals(8, StorageReader.format(false));
     assertEquals(Format.UNDERSTOOD, StorageReader.format(true));
   }
 }

@@ -52,7 +52,7 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, Format.PATCHES).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
