@@ -23,6 +23,12 @@ scenario('a new owner causes no redraw, and unsent text stays', (world, tab) => 
   assert.deepEqual([tab.shown, tab.told, tab.editor('n1').text], [[], [], 'x draft']);
 });
 
+scenario('the script shows a lasting notice, and leaves others to Zeppelin', (world, tab) => {
+  tab.exchange.fromServer({op: 'NOTICE', data: {notice: 'new process', lasting: true}});
+  tab.exchange.fromServer({op: 'NOTICE', data: {notice: 'other'}});
+  assert.deepEqual([tab.told, tab.shown], [['new process'], ['NOTICE']]);
+});
+
 scenario('an idle page sends nothing', (world, tab) => {
   const {number} = tab.exchange;
   world.pass(500);

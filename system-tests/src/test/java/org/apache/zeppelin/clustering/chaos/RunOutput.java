@@ -12,23 +12,18 @@ import java.util.stream.Collectors;
 /** Separates the lines that {@link RunClients} print from the cluster's notices. Pure functions. */
 final class RunOutput {
 
-  private static final Pattern AFRESH = Pattern.compile("Interpreter \\S+ has started afresh");
-
   /** Notices are sentences. No line of a run begins with a capital letter. */
   private static final Pattern NOTICE = Pattern.compile("(?m)^[A-Z].*\n?");
 
   private RunOutput() {}
 
-  /** Returns the lines of a result. Its only valid notice is a last message about a new process. */
+  /** Returns the lines of a result. A successful one must have no notice. */
   static List<String> ofResult(JsonObject paragraph) {
     List<String> messages = new ArrayList<>();
     if (paragraph.has("results") && paragraph.getAsJsonObject("results").has("msg")) {
       for (JsonElement each : paragraph.getAsJsonObject("results").getAsJsonArray("msg")) {
         messages.add(each.getAsJsonObject().get("data").getAsString());
       }
-    }
-    if (!messages.isEmpty() && AFRESH.matcher(messages.get(messages.size() - 1)).lookingAt()) {
-      messages.remove(messages.size() - 1);
     }
     return String.join("", messages).lines().collect(Collectors.toList());
   }

@@ -16,9 +16,8 @@ public class RunOutputTest {
   private static final String WAITING = "Waiting for machine2.";
 
   @Test
-  public void aResultMayEndWithOneNoticeOfANewProcess() {
-    assertEquals(List.of("line 1"), result("line 1\n", AFRESH));
-    assertEquals(List.of("line 1", AFRESH), result("line 1\n", AFRESH, AFRESH));
+  public void aNoticeInAResultCountsAsOutput() {
+    assertEquals(List.of("line 1", AFRESH), result("line 1\n", AFRESH));
     assertEquals(List.of("line 1", WAITING), result("line 1\n", WAITING));
     assertEquals(List.of(), result());
   }

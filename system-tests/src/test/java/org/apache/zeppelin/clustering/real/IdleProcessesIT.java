@@ -132,19 +132,15 @@ public class IdleProcessesIT {
       }
     }
     for (int i = 0; i < 2; i++) {
-      List<String> reasons = new ArrayList<>();
       for (String paragraph : ids.get(i).subList(1, 4)) {
-        List<String> messages = result(i + 1, notes.get(i), paragraph);
-        assertEquals("hi", messages.get(0));
-        reasons.addAll(messages.subList(1, messages.size()));
+        assertEquals(List.of("hi"), result(i + 1, notes.get(i), paragraph));
       }
-      reasons.replaceAll(reason -> reason.replaceFirst(" at .*?: ", " at TIME: "));
-      assertEquals(
-          List.of(
-              "Interpreter forgotten has started afresh, without its earlier variables. Its process"
-                  + " ended at TIME: it was stopped after 3 s without use."),
-          reasons);
     }
+    String failing = cluster.paragraph(2, notes.get(1), "%forgotten get x");
+    assertEquals(
+        "Interpreter forgotten has started afresh, without its earlier variables. Its process"
+            + " ended at TIME: it was stopped after 3 s without use.",
+        cluster.run(2, notes.get(1), failing).afresh.replaceFirst(" at .*?: ", " at TIME: "));
 
     Files.createFile(go);
     assertEquals(List.of("1"), result(1, whole, cluster.paragraphIds(1, whole).get(2)));
@@ -195,7 +191,8 @@ public class IdleProcessesIT {
     assertTrue(refused.text, refused.text.contains("zeppelin.cluster.placement.user.memory.mb"));
     cluster.put(1, "/interpreter/setting/restart/staying", null);
     cluster.run(1, note, paragraph).success();
-    String reason = result(1, note, paragraph).get(1);
+    String reason =
+        cluster.run(1, note, cluster.paragraph(1, note, "%yielding get missing")).afresh;
     assertTrue(reason, reason.contains(AFRESH) && reason.contains("another start needed"));
     cluster.put(1, "/interpreter/setting/restart/yielding", null);
   }

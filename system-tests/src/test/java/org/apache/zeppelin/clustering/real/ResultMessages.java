@@ -8,9 +8,9 @@ import com.google.gson.JsonPrimitive;
 import java.util.regex.Pattern;
 
 /**
- * Separates the output of a paragraph from the messages that a cluster appends: the hint about
- * machines, and then the reason for a new process. A result is the JSON with the fields {@code
- * code} and {@code msg}.
+ * Separates the output of a paragraph from the messages that a cluster appends to an error: the
+ * hint about machines, and then the reason for a new process. A result is the JSON with the fields
+ * {@code code} and {@code msg}.
  */
 public final class ResultMessages {
 
@@ -40,21 +40,21 @@ public final class ResultMessages {
     return !afresh(result).isEmpty() || !hint(result).isEmpty();
   }
 
-  /** The reason for a new process; empty if there is none, or if the object is no result. */
+  /** The reason for a new process; empty if there is none, or if the object is no error. */
   public static String afresh(JsonObject result) {
     return fromEnd(result, 1, AFRESH);
   }
 
   /** The hint that files may be on another machine; empty unless the result is an error with it. */
   static String hint(JsonObject result) {
-    return new JsonPrimitive("ERROR").equals(result.get("code"))
-        ? fromEnd(result, afresh(result).isEmpty() ? 1 : 2, HINT)
-        : "";
+    return fromEnd(result, afresh(result).isEmpty() ? 1 : 2, HINT);
   }
 
   private static String fromEnd(JsonObject result, int position, Pattern pattern) {
     JsonElement all = result.get("msg");
-    if (!(all instanceof JsonArray) || all.getAsJsonArray().size() < position) {
+    if (!new JsonPrimitive("ERROR").equals(result.get("code"))
+        || !(all instanceof JsonArray)
+        || all.getAsJsonArray().size() < position) {
       return "";
     }
     JsonArray messages = all.getAsJsonArray();

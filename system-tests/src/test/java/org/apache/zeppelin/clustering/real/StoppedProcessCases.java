@@ -76,7 +76,7 @@ public class StoppedProcessCases {
   }
 
   @Test
-  public void theNextResultOfEachNoteSaysWhenAndWhyTheProcessHasEnded() throws Exception {
+  public void theNextErrorOfEachNoteSaysWhenAndWhyTheProcessHasEnded() throws Exception {
     List<String> notes = List.of(cluster.note(1, "told/1"), cluster.note(2, "told/2"));
     for (String note : notes) {
       echo(note).success();
@@ -104,12 +104,13 @@ public class StoppedProcessCases {
       cluster.await("the process is removed", () -> cluster.processes(asked), List::isEmpty);
     }
     for (String note : notes) {
-      RealCluster.Outcome first = echo(note);
-      assertEquals("hi", first.success());
+      assertEquals("hi", echo(note).success());
+      String failing = cluster.paragraph(3, note, "%sample get missing");
+      RealCluster.Outcome first = cluster.run(3, note, failing);
       assertTrue(
           first.toString(),
           first.afresh.matches(".* ended at [0-9-]{10} [0-9:]{8} \\S+: .*(" + cause + ").*"));
-      assertEquals("", echo(note).afresh);
+      assertEquals("", cluster.run(3, note, failing).afresh);
     }
   }
 

@@ -158,7 +158,7 @@ public class UpgradeIT {
           // An older server reads the record of an upgraded one.
           ann.run(1, "%restarted pid").success();
           ann.put(1, "/interpreter/setting/restart/restarted", null);
-          String reason = ann.run(SERVERS, "%restarted pid").afresh;
+          String reason = ann.run(SERVERS, "%restarted get missing").afresh;
           assertTrue(reason, reason.contains("was restarted"));
         }
       }
@@ -169,7 +169,7 @@ public class UpgradeIT {
       assertProcessesKept(pid);
       assertEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
-      String reason = ann.run(2, "%idle pid").afresh;
+      String reason = ann.run(2, "%idle get missing").afresh;
       assertTrue(reason, reason.contains("without use"));
       useReleasedCommandLine(cluster);
     }
@@ -204,7 +204,7 @@ public class UpgradeIT {
     for (int server = 1; server <= SERVERS; server++) {
       RealCluster.Outcome run = ann.run(server, "%used get x\npid");
       assertEquals("42\n" + pid, run.success());
-      assertEquals("", run.afresh);
+      assertEquals("", ann.run(server, "%used get missing").afresh);
     }
     assertTrue(ann.statusOfProcess("warm").get("warm").getAsBoolean());
   }

@@ -98,7 +98,11 @@ final class Audience implements AutoCloseable {
 
   /** The messages that the browser has received in this step. */
   List<JsonObject> heard(String browser) {
-    List<JsonObject> all = browsers.get(browser).messages();
+    List<JsonObject> all = new ArrayList<>(browsers.get(browser).messages());
+    all.removeIf(
+        message ->
+            Json.field(message, "op").equals("NOTICE")
+                && message.getAsJsonObject("data").has("lasting"));
     return all.subList(begins.get(browser), all.size());
   }
 

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** The differences that random sequences accept. A test finds each in docs/run-modes.md. */
 enum Intended {
-  /** {@link Normaliser} removes the message. */
-  AFRESH("After the end of an interpreter process, the next result"),
+  /** {@link Normaliser} removes the message, and {@link Audience} the notice. */
+  AFRESH("After the end of an interpreter process, the page or the next error"),
   /** {@link Normaliser} removes the message. */
   OTHER_MACHINE("This paragraph ran on machine"),
   /** {@link Player} restarts only servers of the cluster, and changes no roles. */

@@ -23,11 +23,14 @@ public class TranscriptNormaliserTest {
   }
 
   @Test
-  public void theReasonForLostVariablesIsIgnoredOnlyAsTheLastMessage() {
+  public void theReasonForLostVariablesIsIgnoredOnlyAtTheEndOfAnError() {
     String reason =
         "{'data':'Interpreter a has started afresh, without its earlier variables. Why.'}";
-    assertEquals("{'msg':[{'data':'1'}]}", normal("{'msg':[{'data':'1'}," + reason + "]}"));
-    String first = "{'msg':[" + reason + ",{'data':'1'}]}";
+    String error = "{'code':'ERROR','msg':[{'data':'1'}";
+    assertEquals(error + "]}", normal(error + "," + reason + "]}"));
+    String success = "{'code':'SUCCESS','msg':[{'data':'1'}," + reason + "]}";
+    assertEquals(success, normal(success));
+    String first = "{'code':'ERROR','msg':[" + reason + ",{'data':'1'}]}";
     assertEquals(first, normal(first));
   }
 

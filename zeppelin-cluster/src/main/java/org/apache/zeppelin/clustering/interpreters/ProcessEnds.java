@@ -136,8 +136,8 @@ public final class ProcessEnds {
   }
 
   /**
-   * Returns why the process has none of the earlier variables: for its first run, and for the first
-   * run of each other note that had used the former process. Blocks only in these cases.
+   * Returns why the process has none of the earlier variables: to the first caller, and once for
+   * each other note that had used the former process. Blocks only in these cases.
    */
   public Optional<String> takeReason(ProcessRef process, String noteId) {
     MetadataView view = metadata.local();

@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListJson;
+import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
@@ -92,6 +93,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final PageTurns pageTurns;
   private final Browsers browsers;
   private final IdleNotices idleNotices;
+  private final ParagraphNotices paragraphNotices;
   private final MessageRouter messages;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
@@ -257,6 +259,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
                 this::notebookServer),
             noteRuns,
             logins::roles);
+    this.paragraphNotices = new ParagraphNotices(subscriptions);
     this.idleNotices = new IdleNotices(interpreters.idle().records(), subscriptions);
     this.messages =
         new MessageRouter(
@@ -519,6 +522,10 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   Metadata metadata() {
     return services.metadata();
+  }
+
+  ParagraphNotices paragraphNotices() {
+    return paragraphNotices;
   }
 
   PageTurns pageTurns() {

@@ -15,10 +15,12 @@ import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
+import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
@@ -332,7 +334,7 @@ final class ParagraphRuns implements ClusterRuns {
       }
       if (reached && result != null) {
         member.get().interpreters().effects().explain(paragraph.running(), interpreter, result);
-        addReasonOfNewProcess(result);
+        tellAboutProcess(result);
       }
       return member.get().recovery().answered(interpreter, result, failure);
     } finally {
@@ -340,16 +342,15 @@ final class ParagraphRuns implements ClusterRuns {
     }
   }
 
-  /** As the last message, so that the code and the other messages stay as programs expect them. */
-  private void addReasonOfNewProcess(InterpreterResult result) {
-    Optional<Note> note = paragraph.note();
-    if (note.isPresent() && result.code() != InterpreterResult.Code.KEEP_PREVIOUS_RESULT) {
-      ProcessEnds ends = member.get().interpreters().ends();
-      paragraph
-          .process()
-          .flatMap(process -> ends.takeReason(process.ref(), note.get().getId()))
-          .ifPresent(reason -> result.add(InterpreterResult.Type.TEXT, reason));
+  private void tellAboutProcess(InterpreterResult result) {
+    if (paragraph.note().isEmpty() || paragraph.process().isEmpty()) {
+      return;
     }
+    String noteId = paragraph.note().get().getId();
+    RunningProcess process = paragraph.process().get();
+    ProcessEnds ends = member.get().interpreters().ends();
+    ParagraphNotices notices = member.get().paragraphNotices();
+    notices.tell(paragraph.running(), result, () -> ends.takeReason(process.ref(), noteId));
   }
 
   @Override

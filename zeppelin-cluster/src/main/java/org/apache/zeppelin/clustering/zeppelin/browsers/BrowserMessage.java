@@ -107,6 +107,14 @@ public final class BrowserMessage {
     return showing("NOTICE", "notice", sentence);
   }
 
+  /** Creates a notice that the page script shows until the user closes it. */
+  static String lastingNotice(String sentence) {
+    JsonObject data = new JsonObject();
+    data.addProperty("notice", withoutHtml(sentence));
+    data.addProperty("lasting", true);
+    return message("NOTICE", data).toString();
+  }
+
   private static String showing(String operation, String field, String sentence) {
     JsonObject data = new JsonObject();
     data.addProperty(field, sentence);

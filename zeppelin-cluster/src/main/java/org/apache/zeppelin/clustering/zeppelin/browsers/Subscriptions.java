@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
@@ -120,6 +122,14 @@ public final class Subscriptions {
                     .ifPresent(message -> ZeppelinBrowser.send(socket, message));
               }
             });
+  }
+
+  /** The connections on which the user views the note. */
+  List<NotebookSocket> pagesOf(String user, String noteId) {
+    return connections().stream()
+        .flatMap(c -> NoteConnections.of(c, noteId).stream())
+        .filter(socket -> users.getOrDefault(socket, "").equals(user))
+        .collect(Collectors.toList());
   }
 
   /** Like {@link #tell(String, Function)}, for one connection if it views one of the notes. */

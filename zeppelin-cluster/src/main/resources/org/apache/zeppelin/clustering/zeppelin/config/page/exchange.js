@@ -325,6 +325,8 @@ export class Exchange {
     } else if (op === 'CLUSTER_REOPEN') {
       this.errors = [];
       this.open();
+    } else if (op === 'NOTICE' && data.lasting) {
+      this.page.tell(data.notice);
     } else if (op === 'ERROR_INFO' || op === 'AUTH_INFO') {
       this.errors.push(message);
       if (this.roundAnswered && !this.requests.some(({kind, state}) => kind === 'change' && state === 'sent')) {
