@@ -48,13 +48,13 @@ scenario('a logout hands the text back and replays nothing', (world, tab) => {
   world.owner.majority = false;
   tab.type('n1', 'mine');
   tab.run('n1');
-  tab.send('DEL_NOTE', {id: 'm'});
+  tab.send('MOVE_NOTE_TO_TRASH', {id: 'm'});
   world.pass(4);
   tab.ticket = 'another';
   tab.send('GET_NOTE', {id: 'n'});
   world.settle();
   assert.deepEqual([world.texts(), world.owner.runs, tab.handedBack], [['x', 'x'], [], ['mine']]);
-  assert.ok(!tab.shown.includes('ANSWER_DEL_NOTE'));
+  assert.ok(!tab.shown.includes('ANSWER_MOVE_NOTE_TO_TRASH'));
 });
 
 for (const right of ['read', 'none']) {
@@ -78,17 +78,6 @@ scenario('text of a removed paragraph is kept, and its lost run is reported', (w
   world.settle();
   assert.deepEqual(world.texts(), ['mine', 'x']);
   assert.match(tab.told.join(), /was not run/);
-});
-
-scenario('a run that the owner skips is reported, and its text is saved', (world, tab) => {
-  tab.run('n1');
-  world.settle();
-  world.owner.overtaken = true;
-  tab.type('n1', 'mine');
-  tab.run('n1');
-  world.settle();
-  assert.deepEqual([world.texts()[0], tab.editor('n1').text, tab.handedBack.filter(Boolean)], ['mine', 'mine', []]);
-  assert.match(tab.told.join(), /^Your paragraph was not run. Another request/);
 });
 
 scenario('a paragraph that its author removes stays removed', (world, tab) => {
@@ -220,29 +209,114 @@ scenario('a draft that the script has saved can be taken back', (world, tab) => 
   assert.equal(world.texts()[0], 'x');
 });
 
-for (const ended of [0, 1]) {
-  scenario(`an unsaved run is not repeated if ${ended} processes end with its owner`, (world, tab) => {
-    const {owner} = world;
-    tab.run('n1', 'first');
-    world.settle();
-    tab.type('n1', 'mine');
-    tab.run('n1', 'second');
-    world.serve(tab.connection);
-    assert.deepEqual([owner.runs.length, owner.disk.includes('mine')], [2, false]);
-    owner.process += ended;
-    owner.crash();
-    world.settle();
-    assert.deepEqual([world.texts()[0], owner.runs.length, owner.doubted.length, tab.told], ['mine', 2, ended, []]);
+/** The user acts without a connection, and then the colleague with one. */
+function apart(world, tab, acts, meanwhile = () => {}) {
+  tab.exchange.disconnected();
+  tab.connection.fault = 'closed';
+  acts();
+  meanwhile();
+  world.pass(1);
+  tab.connect();
+  world.settle();
+}
+
+const order = ({owner}) => owner.note.paragraphs.map(({id, label}) => label ?? id);
+const runAll = (tab) => tab.send('RUN_ALL_PARAGRAPHS',
+  {noteId: 'n', paragraphs: JSON.stringify(tab.editors.map(({id, text}) => ({id, paragraph: text})))});
+
+for (const fault of ['deaf', 'mute']) {
+  scenario(`three starts on a ${fault} connection execute the started text once`, (world, tab, colleague) => {
+    tab.connection.fault = fault;
+    [1, 2, 3].forEach(() => tab.run('n1'));
+    tab.type('n1', 'x half');
+    apart(world, tab, () => {});
+    assert.deepEqual([world.owner.runs.map(({paragraph}) => paragraph), colleague.editor('n1').text, tab.told], [['x'], 'x half', []]);
+  });
+
+  scenario(`a cancellation on a ${fault} connection reaches the owner only if its run has`, (world, tab) => {
+    tab.connection.fault = fault;
+    tab.run('n1');
+    tab.send('CANCEL_PARAGRAPH', {id: 'n1'});
+    world.deliver();
+    apart(world, tab, () => delete world.owner.note.paragraphs[0].dateFinished);
+    assert.deepEqual([world.owner.runs.length, world.owner.others.length], fault === 'deaf' ? [1, 1] : [0, 0]);
   });
 }
 
-scenario('a run that has waited for a majority does not need its witness', (world, tab) => {
-  tab.run('n1', 'first');
+scenario('an owner of release 0.1.0 gets no witness, and its offer of one is ignored', (world, tab) => {
+  tab.run('n1');
+  tab.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome: 'witness', number: tab.exchange.number, text: 'process'}});
   world.settle();
-  world.owner.majority = false;
-  tab.run('n1', 'second');
-  world.pass(4);
-  world.owner.process++;
+  tab.run('n1');
+  assert.doesNotMatch(tab.connection.up.join(), /process|clusterRun/);
+  assert.deepEqual(tab.told, []);
+});
+
+scenario('"Run all" begins once, and leaves the title of a colleague', (world, tab, colleague) => {
+  apart(world, tab, () => [1, 2].forEach(() => runAll(tab)), () => colleague.commit({...colleague.editor('n2'), title: 'theirs'}));
+  assert.deepEqual(world.owner.others.map(({data}) => JSON.parse(data.paragraphs)[1].title), ['theirs']);
+});
+
+for (const [name, act, meanwhile, reason] of [
+  ['"Run all" of other code', runAll, (tab) => tab.type('n2', 'y'), /changed the code/],
+  ['a cancellation of a later run', (tab) => tab.send('CANCEL_PARAGRAPH', {id: 'n1'}), (tab) => tab.run('n1'), /has ended/],
+  ['the clearing of a later result', (tab) => tab.send('PARAGRAPH_CLEAR_OUTPUT', {id: 'n1'}), (tab) => tab.run('n1'), /has ended/],
+  ['an insertion between former neighbours', (tab) => tab.send('INSERT_PARAGRAPH', {index: 1}),
+    (tab) => tab.send('MOVE_PARAGRAPH', {id: 'n1', index: 1}), /has moved/],
+  ['a second rename', ...['mine', 'theirs'].map((name) => (tab) => tab.send('NOTE_RENAME', {id: 'n', name})), /has renamed/],
+  ['the emptying of the trash', (tab) => tab.send('EMPTY_TRASH'), () => {}, /Try again/],
+]) {
+  scenario(`${name} is refused`, (world, tab, colleague) => {
+    apart(world, tab, () => act(tab), () => meanwhile(colleague));
+    assert.match(tab.told.join(), reason);
+    assert.deepEqual([world.owner.others, order(world).length, tab.shown.filter((op) => /RENAME|TRASH/.test(op))], [[], 2, []]);
+  });
+}
+
+scenario('two pages that return at the same moment keep the changes of each other', (world, tab, colleague) => {
+  world.tabs.forEach(({exchange}) => exchange.disconnected());
+  tab.commit({...tab.editor('n1'), title: 'mine'});
+  colleague.commit({...colleague.editor('n1'), settings: {params: {value: 'theirs'}}});
+  world.tabs.forEach((each) => each.connect());
   world.settle();
-  assert.deepEqual([world.owner.runs.length, world.owner.doubted], [2, []]);
+  const [{title, settings}] = world.owner.note.paragraphs;
+  assert.deepEqual([title, settings.params], ['mine', {value: 'theirs'}]);
+});
+
+scenario('an insertion follows its neighbour', (world, tab, colleague) => {
+  apart(world, tab, () => tab.send('INSERT_PARAGRAPH', {index: 1, label: 'mine'}),
+    () => colleague.send('INSERT_PARAGRAPH', {index: 0, label: 'theirs'}));
+  assert.deepEqual(order(world), ['theirs', 'n1', 'mine', 'n2']);
+});
+
+scenario('settings and form values of the note are joined, and a run needs the values that it saw', (world, tab, colleague) => {
+  const set = (page, config, noteParams) => {
+    page.send('NOTE_UPDATE', {id: 'n', config});
+    page.send('SAVE_NOTE_FORMS', {noteId: 'n', noteParams});
+  };
+  set(tab, {}, {a: 0, b: 0});
+  world.settle();
+  apart(world, tab, () => {
+    set(tab, {looknfeel: 'report'}, {a: 1, b: 0});
+    tab.run('n1');
+  }, () => set(colleague, {cron: 'theirs'}, {a: 0, b: 2}));
+  const {note: {config, noteParams}, runs} = world.owner;
+  assert.deepEqual([config.looknfeel, config.cron, noteParams, runs], ['report', 'theirs', {a: 1, b: 2}, []]);
+  assert.match(tab.told.join(), /was not run.*form value/);
+});
+
+scenario('a run is not repeated if the number of its page has left the note', (world, tab) => {
+  tab.run('n1');
+  world.serve(tab.connection);
+  apart(world, tab, () => Object.assign(world.owner, {numbers: {...Array(16).fill(1)}}));
+  assert.equal(world.owner.runs.length, 1);
+  assert.match(tab.told.join(), /did not confirm/);
+});
+
+scenario('the page gets no receipts that it could export', (world, tab) => {
+  const shown = [];
+  tab.show = ({data}) => shown.push(data.note.info);
+  world.owner.broadcast('NOTE', {note: {...world.owner.note, info: {clusterReceipts: 'a:1', isRunning: false}}});
+  tab.receive();
+  assert.deepEqual(shown, [{isRunning: false}]);
 });

@@ -16,8 +16,8 @@ class Network {
     /** Frames that each connection sends after the greeting, and that delay its heartbeats. */
     this.download = [];
     this.ticksPerFrame = 4;
-    this.link = new Link((events) => {
-      const wire = {events, server: this.wires.length % servers.length, age: 0, frames: 0, bufferedAmount: 0, send() {}};
+    this.link = new Link((events, probe) => {
+      const wire = {events, probe, server: this.wires.length % servers.length, age: 0, frames: 0, bufferedAmount: 0, send() {}};
       wire.close = () => Object.assign(wire, {closed: true});
       this.wires.push(wire);
       return wire;
@@ -118,4 +118,13 @@ test('without a better server, the page stays and its attempts slow down', () =>
 test('a server of an older release is the last choice', () => {
   assert.deepEqual(new Network('older', 'ready').pass(60).events, [1]);
   assert.deepEqual(new Network('older').pass(60).events, ['older']);
+});
+
+test('during a long outage, only two handshakes fail, and HTTP is asked before the others', () => {
+  const network = new Network('down').pass(120);
+  assert.equal(network.wires.filter(({probe}) => !probe).length, 2);
+  network.link.connect();
+  network.wires.at(-1).events.open();
+  network.link.connect();
+  assert.equal(network.wires.at(-1).probe, false);
 });

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model of the server's side: PageTurns, PageLedger, PageRun, and Zeppelin's handling of a message. */
+/* A model of the server's side: PageTurns, PageLedger, and Zeppelin's handling of a message. */
 
 import assert from 'node:assert/strict';
 import {applyPatch, digest} from './script.mjs';
@@ -19,14 +19,13 @@ export class Owner {
     /** @type {Set<Connection>} */
     this.viewers = new Set();
     this.unsaved = [];
+    /** The pages that no other has overtaken in their round. */
+    this.current = [];
     this.runs = [];
-    this.process = 1;
-    /** Somebody else queues each paragraph first. */
-    this.overtaken = false;
-    /** The ids of the runs that processes have accepted. */
-    this.accepted = new Set();
-    /** The runs that have ended with an error, because their witness is gone. */
-    this.doubted = [];
+    /** The executed changes whose effect this model does not have. */
+    this.others = [];
+    /** In personalised mode, by user and id. */
+    this.copies = {};
     this.ids = 2;
     this.majority = true;
     this.diskWorks = true;
@@ -62,11 +61,36 @@ export class Owner {
     [...this.viewers].filter((each) => each !== except).forEach((each) => each.down.push(JSON.stringify({op, data})));
   }
 
+  /** @param {Connection} connection */
+  leave(connection) {
+    this.viewers.delete(connection);
+    this.broadcast('COLLABORATIVE_MODE_STATUS', {status: this.viewers.size > 1});
+  }
+
+  copyOf(paragraph, user) {
+    return this.note.config?.personalizedMode === 'true'
+      ? this.copies[`${user} ${paragraph.id}`] ??= structuredClone(paragraph)
+      : paragraph;
+  }
+
+  noteOf(user) {
+    return {...this.note, paragraphs: this.note.paragraphs.map((each) => this.copyOf(each, user))};
+  }
+
+  execute(paragraph, data) {
+    if (paragraph.config?.clusterConflict === digest(data.paragraph)) {
+      paragraph.results = 'two versions';
+    } else {
+      paragraph.results = data.paragraph;
+      paragraph.dateFinished = this.runs.push(data);
+    }
+  }
+
   /**
    * @param {Connection} connection
-   * @param {{op: string, data: any, ticket: string, cluster: string, clusterRun?: string}} message
+   * @param {{op: string, data: any, ticket: string, cluster: string, clusterSeen?: string}} message
    */
-  handle(connection, {op, data, ticket, cluster, clusterRun}) {
+  handle(connection, {op, data, ticket, cluster, clusterSeen}) {
     const [kind, page, ...rest] = cluster.split(' ');
     const [round, number] = rest.map(Number);
     const send = (name, content) => connection.down.push(JSON.stringify({op: name, data: content}));
@@ -76,6 +100,9 @@ export class Owner {
       return tell('again', {reason: 'No majority'});
     }
     if (kind === 'other') {
+      if (op === 'NOTE_RENAME') {
+        this.broadcast('NOTE', {note: Object.assign(this.note, {name: data.name})});
+      }
       send(`ANSWER_${op}`, {});
       return tell('done');
     }
@@ -88,46 +115,45 @@ export class Owner {
     }
     if (kind === 'open') {
       this.rounds[page] = round;
+      this.current.push(page);
       if (page in this.numbers && this.disk !== JSON.stringify([this.note, this.numbers]) && !this.save()) {
         return tell('failed', {reason: 'No disk'});
       }
-      tell('opening', {saved: last});
+      tell('opening', {saved: last, pages: Object.entries(this.numbers).map((each) => each.join(':')).join(' ')});
+      connection.user = ticket;
       this.viewers.add(connection);
       this.broadcast('COLLABORATIVE_MODE_STATUS', {status: this.viewers.size > 1});
-      const paragraphs = this.note.paragraphs.map((each) =>
-        data.known.split(' ').includes(digest(each.text)) ? {...each, text: {clusterKnown: digest(each.text)}} : each);
+      const paragraphs = this.noteOf(ticket).paragraphs.map((each) =>
+        data.known?.split(' ').includes(digest(each.text)) ? {...each, text: {clusterKnown: digest(each.text)}} : each);
       send('NOTE', {note: {...this.note, paragraphs}});
       return tell('done');
     }
     const paragraph = this.note.paragraphs.find(({id}) => id === data.id);
+    const late = clusterSeen === 'late';
+    const present = [[paragraph?.title ?? ''], ...Object.entries(paragraph?.settings?.params ?? {})]
+      .map((each) => each.map(String).map(digest).join('='));
+    if (late ? op !== 'PATCH_PARAGRAPH' && !this.current.includes(page)
+      : paragraph && clusterSeen?.split(' ').some((each) => !present.includes(each))) {
+      return tell('again');
+    }
+    this.current = this.current.filter((each) => each === page || (!late && op === 'PATCH_PARAGRAPH'));
     if (paragraph && rest[2] && rest[2] !== digest(paragraph.text)) {
       return tell('stale', {text: paragraph.text});
     }
-    if (data.id && !paragraph && op !== 'PATCH_PARAGRAPH') {
+    if (data.id && data.id !== this.note.id && !paragraph && op !== 'PATCH_PARAGRAPH') {
       send('ERROR_INFO', {info: 'No such paragraph'});
       return tell('refused');
     }
     const finish = this.change(op, data, paragraph, connection);
     assert.ok(!paragraph || !rest[3] || rest[3] === digest(paragraph.text), 'the digest afterwards');
     this.numbers[page] = number;
-    const [first, witness] = clusterRun?.split(/[:,]/) ?? [];
-    const witnessed = witness === String(this.process);
-    if (op !== 'PATCH_PARAGRAPH' && !witnessed && !this.save()) {
+    if (op !== 'PATCH_PARAGRAPH' && !this.save()) {
       this.numbers[page] = op === 'RUN_PARAGRAPH' ? last : number;
       send('ERROR_INFO', {info: 'No disk'});
       return tell(op === 'RUN_PARAGRAPH' ? 'again' : 'failed', {reason: 'No disk'});
     }
-    if (op === 'RUN_PARAGRAPH' && witnessed && this.overtaken) {
-      tell('skipped');
-    } else if (op === 'RUN_PARAGRAPH') {
-      paragraph.dateStarted = `${page} ${number}`;
-      if (!witnessed) {
-        tell('witness', {text: String(this.process)});
-        (witness && Number(first) !== number ? this.doubted : this.runs).push(data);
-      } else if (!this.accepted.has(`${witness} ${page} ${first}`)) {
-        this.accepted.add(`${witness} ${page} ${first}`);
-        this.runs.push(data);
-      }
+    if (op === 'RUN_PARAGRAPH') {
+      this.execute(paragraph, data);
     }
     finish();
     tell('done');
@@ -150,18 +176,35 @@ export class Owner {
         if (!paragraph) {
           return () => {};
         }
-        paragraph.text = applyPatch(paragraph.text, patch);
+        paragraph.text = applyPatch(paragraph.text, patch) ?? paragraph.text;
         return () => this.broadcast(op, {paragraphId: id, patch}, author);
       case 'INSERT_PARAGRAPH':
       case 'COPY_PARAGRAPH':
-        paragraphs.splice(index, 0, {id: this.note.id + ++this.ids, text: data.paragraph ?? '', label: data.label});
+        paragraphs.splice(index, 0, {id: this.note.id + ++this.ids, text: data.paragraph ?? '', label: data.label,
+          title: data.title, settings: {params: data.params}});
         return () => this.broadcast('PARAGRAPH_ADDED', {paragraph: paragraphs[index] ?? paragraphs.at(-1), index});
       case 'PARAGRAPH_REMOVE':
         paragraphs.splice(paragraphs.indexOf(paragraph), 1);
         return () => this.broadcast('PARAGRAPH_REMOVED', {id});
+      case 'MOVE_PARAGRAPH':
+        paragraphs.splice(index, 0, ...paragraphs.splice(paragraphs.indexOf(paragraph), 1));
+        return () => this.broadcast('PARAGRAPH_MOVED', {id, index});
+      case 'NOTE_UPDATE':
+        Object.assign(this.note, {name: data.name, config: data.config});
+        return () => this.broadcast('NOTE_UPDATED', {name: data.name, config: data.config});
+      case 'SAVE_NOTE_FORMS':
+        this.note.noteParams = data.noteParams;
+        return () => this.broadcast(op, {formsData: {params: data.noteParams}});
+      case 'COMMIT_PARAGRAPH':
+      case 'RUN_PARAGRAPH':
+        for (const each of [paragraph, this.copyOf(paragraph, author.user)]) {
+          const config = {...each.config, ...data.config};
+          Object.assign(each, {text: data.paragraph, title: data.title, config, settings: {params: data.params}});
+        }
+        return () => this.viewers.forEach(({down, user}) =>
+          down.push(JSON.stringify({op: 'PARAGRAPH', data: {paragraph: this.copyOf(paragraph, user)}})));
       default:
-        paragraph.text = data.paragraph;
-        return () => this.broadcast('PARAGRAPH', {paragraph});
+        return () => this.others.push({op, data});
     }
   }
 }

@@ -22,13 +22,18 @@ export class Random {
   }
 }
 
+/** @param {number} count */
+export function seeds(count) {
+  const {SEED, TRIALS} = process.env;
+  return SEED ? [Number(SEED)] : Array.from({length: Number(TRIALS ?? count)}, (_, i) => i + 1);
+}
+
 /**
  * @param {number} count
  * @param {(random: Random) => void} trial
  */
 export function trials(count, trial) {
-  const {SEED, TRIALS} = process.env;
-  for (let seed = Number(SEED ?? 1); seed <= Number(SEED ?? TRIALS ?? count); seed++) {
+  for (const seed of seeds(count)) {
     try {
       trial(new Random(seed));
     } catch (cause) {

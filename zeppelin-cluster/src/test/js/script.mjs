@@ -6,7 +6,7 @@ import {runInThisContext} from 'node:vm';
 
 const FOLDER = new URL('../../main/resources/org/apache/zeppelin/clustering/zeppelin/config/page/', import.meta.url);
 
-const source = ['text', 'note', 'edits', 'exchange', 'link']
+const source = ['text', 'note', 'fields', 'premises', 'conflicts', 'personal', 'edits', 'exchange', 'link']
   .map((name) => readFileSync(new URL(`${name}.js`, FOLDER), 'ascii')).join('');
 const names = source.match(/(?<=^export \w+ )\w+/gm);
 const line = source.replace(/\/\*[* ].*?\*\//gs, '').replace(/^(import .*|export )/gm, '').replace(/\s*\n\s*/g, ' ');

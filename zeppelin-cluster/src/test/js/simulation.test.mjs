@@ -24,10 +24,6 @@ const FAULTS = {
     down.push(...down.splice(random.below(down.length + 1)).filter((text) => text.includes('CLUSTER_REOPEN')));
     world.owner.crash();
   },
-  'crashes of the machine'(world, tab, random) {
-    world.owner.process++;
-    FAULTS.crashes(world, tab, random);
-  },
   'new owners': ({owner}) => owner.save() && owner.crash(),
   'no majority': ({owner}) => Object.assign(owner, {majority: !owner.majority}),
   'failed saves': ({owner}) => Object.assign(owner, {diskWorks: !owner.diskWorks}),
@@ -52,11 +48,14 @@ function simulate(world, random, fault, type) {
     const tab = random.pick(tabs);
     const id = random.pick(['n1', 'n1', 'n1', 'n2']);
     const dice = random.below(100);
+    /* Impatient repetitions are dropped or refused; trial.mjs has them. */
+    const waits = (op) => tab.exchange.requests.some(({message}) => message.op === op
+      && (op !== 'RUN_PARAGRAPH' || message.data.paragraph === tab.editor(id).text));
     if (dice < 18) {
       type(tab, id);
-    } else if (dice < 20) {
+    } else if (dice < 20 && !waits('RUN_PARAGRAPH')) {
       tab.run(id, runs++);
-    } else if (dice < 21) {
+    } else if (dice < 21 && !waits('INSERT_PARAGRAPH')) {
       tab.send('INSERT_PARAGRAPH', {index: random.below(3), label: step});
       inserted.push(step);
     } else if (dice < 24) {
@@ -92,11 +91,8 @@ function simulate(world, random, fault, type) {
   }
   assert.deepEqual(owner.note.paragraphs.flatMap(({label}) => label ?? []).sort(), inserted.sort());
   assert.equal(new Set(owner.runs.map(({label}) => label)).size, owner.runs.length, 'a run is repeated');
-  const givenUp = told.filter((each) => /was not (run|repeated)/.test(each));
-  const ended = new Set([...owner.runs, ...owner.doubted].map(({label}) => label)).size + givenUp.length;
-  assert.ok(ended >= runs, 'a run is lost without a word');
-  assert.ok(ended - givenUp.filter((each) => each.includes('may have run')).length <= runs, 'a run is denied');
-  assert.ok(owner.process > 1 || owner.doubted.length === 0, 'a run is doubted although its witness lives');
+  const givenUp = told.filter((each) => each.includes('was not run'));
+  assert.equal(owner.runs.length + givenUp.length, runs, 'each run is executed, or the user is told');
   owner.runs.forEach(({paragraph, started}) => assert.equal(paragraph, started));
   return told;
 }
@@ -118,7 +114,7 @@ for (const fault of Object.keys(FAULTS)) {
       tab.type(id, text.replace(`${user}<${old}`, `${user}<${typed[id][user]}`));
     });
     assert.deepEqual(world.texts().filter(Boolean), [whole(typed.n1), whole(typed.n2)]);
-    assert.deepEqual(told.filter((each) => !/was not (run|repeated)|lost while it started/.test(each)), []);
+    assert.deepEqual(told.filter((each) => !each.includes('was not run')), []);
   }));
 
   test(`users who type at the same places lose nothing: ${fault}`, () => trials(6, (random) => {
@@ -131,8 +127,7 @@ for (const fault of Object.keys(FAULTS)) {
       tab.type(id, text.slice(0, at) + keys.at(-1) + text.slice(at));
     });
     const found = world.texts().join('').match(/\p{Script=Han}/gu).sort();
-    /* Only a lost save takes text away, and only that can make insertions overlap. */
-    const overlap = /crashes|failed|all/.test(fault) && told.some((each) => each.includes('both changes'));
+    const overlap = told.some((each) => each.includes('both versions'));
     assert.deepEqual(overlap ? [...new Set(found)] : found, keys);
   }));
 }

@@ -5,35 +5,57 @@ import assert from 'node:assert/strict';
 import {Owner} from './owner.mjs';
 import {applyPatch, Exchange, makePatch} from './script.mjs';
 
-/** @typedef {{up: string[], down: string[], owner: Owner}} Connection */
+/** @typedef {{up: string[], down: string[], owner: Owner, user?: string, fault?: string}} Connection */
 
-class Tab {
+/** In place of the script: passes each message on, with only the mark that the model of the owner needs. */
+class Direct {
+  constructor(id, page, send) {
+    Object.assign(this, {id, page, send, number: 0});
+  }
+
+  connected() {}
+
+  tick() {}
+
+  fromPage(message) {
+    const kind = {GET_NOTE: 'open', NOTE_RENAME: 'other'}[message.op] ?? 'change';
+    this.send({...message, cluster: `${kind} ${this.id} 1 ${++this.number}`});
+  }
+
+  fromServer(message) {
+    this.page.show(message);
+  }
+}
+
+export class Tab {
   /**
    * @param {string} name
    * @param {World} world
    */
-  constructor(name, world) {
+  constructor(name, world, user = name) {
     this.world = world;
-    this.ticket = name;
+    this.ticket = user;
     /** @type {{id: string, text: string, sent: string, used?: boolean}[]} */
     this.editors = [];
     this.shown = [];
     this.told = [];
     this.handedBack = [];
+    this.closers = [];
     this.afterStep = [];
-    this.exchange = new Exchange(name, {
-      show: (message) => this.show(message),
+    this.exchange = new (world.plain ? Direct : Exchange)(name, {
+      show: (message) => this.show(structuredClone(message)),
       editor: (id) => this.editor(id) && {
         used: Boolean(this.editor(id).used),
         read: () => this.editor(id).text,
         write: (text) => {
-          this.editor(id).text = text;
+          Object.assign(this.editor(id), {text, history: []});
           this.afterStep.push(() => this.changed(id));
         },
       },
       shows: () => true,
       keepFocus() {},
-      tell: (sentence, unsaved) => {
+      tell: (sentence, unsaved, closed) => {
+        this.closers.push(closed);
         this.told.push(sentence);
         this.handedBack.push(unsaved?.text);
       },
@@ -57,7 +79,7 @@ class Tab {
 
   /** @param {{op: string, data: any}} message */
   show({op, data}) {
-    const loaded = ({id, text}) => ({id, text, sent: text});
+    const loaded = (paragraph) => ({...paragraph, sent: paragraph.text, history: []});
     const editor = this.editor(data.paragraph?.id ?? data.paragraphId ?? data.id);
     if (op === 'COLLABORATIVE_MODE_STATUS') {
       this.patches = data.status;
@@ -67,6 +89,10 @@ class Tab {
     if (op === 'NOTE' || op === 'NOTE_REVISION') {
       this.noteId = data.note.id;
       this.editors = data.note.paragraphs.map(loaded);
+      this.name = data.note.name;
+      this.focus = this.editors[0]?.id;
+    } else if (op === 'NOTE_UPDATED') {
+      this.name = data.name;
     } else if (op === 'PARAGRAPH_ADDED') {
       this.editors.splice(data.index, 0, loaded(data.paragraph));
     } else if (op === 'PARAGRAPH_REMOVED' || op === 'PARAGRAPH_MOVED') {
@@ -75,9 +101,11 @@ class Tab {
     } else if (editor) {
       const text = op === 'PARAGRAPH' ? data.paragraph.text : applyPatch(editor.text, data.patch);
       if (text !== editor.text) {
-        assert.ok(!editor.used, 'Zeppelin replaces the text under the cursor');
-        Object.assign(editor, {text, sent: text});
+        assert.ok(!editor.used || this.world.plain, 'Zeppelin replaces the text under the cursor');
+        Object.assign(editor, {text, sent: text, history: []});
       }
+      const {title, config, settings} = data.paragraph ?? editor;
+      Object.assign(editor, {title, config, settings});
     }
   }
 
@@ -109,9 +137,14 @@ class Tab {
 
   blur() {
     for (const editor of this.editors.filter(({text, sent}) => text !== sent)) {
-      editor.sent = editor.text;
-      this.send('COMMIT_PARAGRAPH', {id: editor.id, noteId: this.noteId, paragraph: editor.text});
+      this.commit(editor);
     }
+  }
+
+  commit(editor, op = 'COMMIT_PARAGRAPH', more = {noteId: this.noteId}) {
+    const {id, text, title, config, settings} = editor;
+    editor.sent = text;
+    this.send(op, structuredClone({id, paragraph: text, title, config, params: settings?.params, ...more}));
   }
 
   /**
@@ -120,8 +153,7 @@ class Tab {
    */
   run(id, label) {
     const editor = this.editor(id);
-    editor.sent = editor.text;
-    this.send('RUN_PARAGRAPH', {id, paragraph: editor.text, started: editor.text, label});
+    this.commit(editor, 'RUN_PARAGRAPH', {started: editor.text, label});
   }
 
   receive(count = Infinity) {
@@ -161,11 +193,13 @@ export class World {
 
   /** Delivers all messages, while no time passes. */
   deliver() {
-    for (let i = 0; this.tabs.some(({connection: {up, down}}) => up.length + down.length > 0); i++) {
+    const sends = ({connection: {up, fault}}) => up.length > 0 && (!fault || fault === 'deaf');
+    const hears = ({connection: {down, fault}}) => down.length > 0 && !fault;
+    for (let i = 0; this.tabs.some((tab) => sends(tab) || hears(tab)); i++) {
       assert.ok(i < 500, 'endless exchange of messages');
       for (const tab of this.tabs) {
-        this.serve(tab.connection);
-        tab.receive();
+        this.serve(tab.connection, sends(tab) ? Infinity : 0);
+        tab.receive(hears(tab) ? Infinity : 0);
       }
     }
   }

@@ -34,13 +34,27 @@ test('a patch for another text is refused', () => {
 
 test('changes of different parts are merged exactly', () => trials(1000, (random) => {
   const [a, b, c, d] = [1, 2, 3, 4].map(() => someText(random, ['a', 'b', ' ', '\n']));
-  assert.deepEqual(merge(`${a}<>${b}`, `${c}<>${b}`, `${a}<>${d}`), {text: `${c}<>${d}`, conflict: false});
+  assert.deepEqual(merge(`${a}< | >${b}`, `${c}< | >${b}`, `${a}< | >${d}`), {text: `${c}< | >${d}`, conflict: false});
 }));
 
 test('a merge keeps the new words of both sides', () => trials(1000, (random) => {
   const [mine, theirs] = ['MINE', 'TOP'].map((word) => someText(random) + word + someText(random));
   assert.deepEqual(merge(someText(random), mine, theirs).text.match(/MINE|TOP/g).sort(), ['MINE', 'TOP']);
 }));
+
+test('a merge invents no word', () => trials(3000, (random) => {
+  const pieces = ['1', '2', '3', '-', ' ', '\n'];
+  const base = someText(random, pieces);
+  const edited = (text) => [...text, ''].map((key) => random.below(6) ? key : random.pick(['', key]) + random.pick(['', ...pieces])).join('');
+  const [mine, theirs] = [edited(base), edited(base)];
+  const typed = ` ${mine} ${theirs}`.split(/\s+/);
+  assert.deepEqual(merge(base, mine, theirs).text.split(/\s+/).filter((word) => !typed.includes(word)), [],
+    JSON.stringify([base, mine, theirs]));
+}));
+
+test('a word and a line that are added at the same end are no conflict', () => {
+  assert.deepEqual(merge('a', 'a b', 'a\nc'), {text: 'a b\nc', conflict: false});
+});
 
 test('two replacements of a word give both lines', () => {
   assert.deepEqual(merge('a\nx = cat', 'a\nx = cow', 'a\nx = hut'), {text: 'a\nx = hut\nx = cow', conflict: true});

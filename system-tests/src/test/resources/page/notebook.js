@@ -58,7 +58,8 @@
       indexToPosition: (index) => index,
       replace: ({start, end}, text) => area.setRangeText(text, start, end, 'preserve'),
     };
-    area.env = {editor: {getSession: () => ({getDocument: () => lines}), _signal() {}}};
+    const session = {getDocument: () => lines, markUndoGroup() {}, getUndoManager: () => ({reset() {}})};
+    area.env = {editor: {getSession: () => session, _signal() {}}};
     area.oninput = () => typed(area);
     area.onblur = () => setTimeout(() => commit(area));
     area.onkeydown = ({ctrlKey, altKey, shiftKey, key}) => {

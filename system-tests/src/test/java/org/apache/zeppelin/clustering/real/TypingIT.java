@@ -89,16 +89,6 @@ public class TypingIT {
     typeAll(2);
   }
 
-  /** The later runs of the first page begin before their saves; those of the others do not. */
-  private static void findWitness() throws Exception {
-    Typist typist = ALL.get(0);
-    typist.run(0);
-    String box = "probe.box('" + typist.paragraphs.get(0) + "').textContent";
-    // The typed words are no command of the interpreter.
-    typist.await("the first run", () -> typist.ask(box), text -> text.contains("ERROR"));
-    assertTrue(typist.ask("probe.log").contains("witness"));
-  }
-
   private static void typeAll(int words) throws Exception {
     for (Typist typist : ALL) {
       typist.type(words);
@@ -153,7 +143,6 @@ public class TypingIT {
   @Test
   public void ownerCrashes() throws Exception {
     seatAll(2, 1);
-    findWitness();
     repairs.add(() -> office.machine("start", 2));
     Office.typeDuring(pair, () -> office.machine("kill", 2));
     runAll();
@@ -184,7 +173,6 @@ public class TypingIT {
     cluster.run(1, "%sample pid").success();
     office.undrain(3);
     seatAll(3, 3);
-    findWitness();
     repairs.add(() -> office.machine("boot", 3));
     Office.typeDuring(pair, () -> office.machine("power-off", 3));
     // Only the first change of each page goes to the lost machine.
@@ -209,7 +197,6 @@ public class TypingIT {
   @Test
   public void changesWaitForAMajority() throws Exception {
     seatAll(1, 1);
-    findWitness();
     Typist first = ALL.get(0);
     int end = first.count("probe.beats.cut") + 20;
     try {
@@ -292,10 +279,13 @@ public class TypingIT {
   }
 
   @Test
-  public void paragraphOfAColleagueTakesNeitherCursorNorShortcuts() throws Exception {
+  public void paragraphThatArrivesAfterAnInterruptionTakesNeitherCursorNorShortcuts()
+      throws Exception {
     for (Typist typist : pair) {
       office.seat(pair, 2, 1);
       Typist colleague = pair.get(1 - pair.indexOf(typist));
+      typist.ask("(probe.openings = 0, probe.wire.close())");
+      typist.await("the new round", () -> typist.count("probe.openings"), count -> count > 0);
       colleague.insertParagraph();
       typist.await("the paragraph", typist::editors, count -> count == 4);
       typist.type(2);

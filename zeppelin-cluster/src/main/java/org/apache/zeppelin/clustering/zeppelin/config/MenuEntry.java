@@ -27,7 +27,19 @@ public final class MenuEntry {
 
   /** Each module follows those that it imports. */
   private static final List<String> FAILOVER =
-      List.of("text", "note", "edits", "exchange", "link", "editors", "banner", "socket");
+      List.of(
+          "text",
+          "note",
+          "fields",
+          "premises",
+          "conflicts",
+          "personal",
+          "edits",
+          "exchange",
+          "link",
+          "editors",
+          "banner",
+          "socket");
 
   private MenuEntry() {}
 

@@ -44,14 +44,18 @@ export class Banner {
    * Shows a sentence until the user closes it.
    * @param {string} sentence
    * @param {{id: string, text: string}} [unsaved] a text that the user can copy
+   * @param {() => void} [closed]
    */
-  tell(sentence, unsaved) {
+  tell(sentence, unsaved, closed) {
     const key = unsaved?.id ?? sentence;
     const card = this.card(key, sentence);
     const close = document.createElement('button');
     close.textContent = 'Close';
     close.style.cssText = 'float:right;margin-left:12px;background:#fff;color:inherit;border:1px solid #c99700';
-    close.onclick = () => this.card(key, '');
+    close.onclick = () => {
+      this.card(key, '');
+      closed?.();
+    };
     card.prepend(close);
     if (unsaved) {
       const area = document.createElement('textarea');

@@ -2,9 +2,13 @@
 /* The editors of both web interfaces, which are Monaco and Ace. Only they have
  * the text that the page has not sent yet. */
 
+import {follow} from './note.js';
 import {hunks} from './text.js';
 
-/** @import {Editor} from './edits.js' */
+/**
+ * @import {Editor} from './edits.js'
+ * @import {Message, Note} from './note.js'
+ */
 
 const EDITORS = '.monaco-editor[data-uri], .ace_editor';
 
@@ -14,7 +18,7 @@ const FOCUS_MILLIS = 1500;
 /**
  * @param {any} model
  * @param {() => void} written
- * @returns {Omit<Editor, 'used'>}
+ * @returns {Pick<Editor, 'read' | 'write'>}
  */
 function ofMonaco(model, written) {
   return {
@@ -27,9 +31,9 @@ function ofMonaco(model, written) {
         };
         return {range, text: hunk.text, forceMoveMarkers: true};
       });
-      model.pushStackElement();
-      model.pushEditOperations([], changes, () => null);
-      model.pushStackElement();
+      model.applyEdits(changes);
+      /* The only public way to clear the history is setValue, which moves the cursor to the start. */
+      model._commandManager.clear();
       written();
     },
   };
@@ -38,7 +42,7 @@ function ofMonaco(model, written) {
 /**
  * @param {any} ace
  * @param {() => void} written
- * @returns {Omit<Editor, 'used'>}
+ * @returns {Pick<Editor, 'read' | 'write'>}
  */
 function ofAce(ace, written) {
   const lines = ace.getSession().getDocument();
@@ -48,6 +52,8 @@ function ofAce(ace, written) {
       for (const hunk of hunks(lines.getValue(), text.replace(/\r?\n/g, lines.getNewLineCharacter())).reverse()) {
         lines.replace({start: lines.indexToPosition(hunk.from), end: lines.indexToPosition(hunk.to)}, hunk.text);
       }
+      ace.getSession().markUndoGroup();
+      ace.getSession().getUndoManager().reset();
       written();
       /* After a patch, Zeppelin puts the cursor back at this event. It must come before the next key. */
       ace._signal('input', {});
@@ -59,6 +65,10 @@ export class Editors {
   constructor() {
     /** @type {WeakSet<Element>} */
     this.used = new WeakSet();
+    /** @type {Note} only the ids of the paragraphs that Zeppelin's code has got */
+    this.note = {id: '', paragraphs: []};
+    /** @type {Map<string, Element>} the paragraphs of the new interface, which have no id before 0.12.1 */
+    this.boxes = new Map();
     /** @type {(() => void) | undefined} ends `keepFocus` */
     this.release = undefined;
     for (const type of ['keydown', 'input', 'paste', 'cut', 'drop']) {
@@ -79,25 +89,51 @@ export class Editors {
     }, true);
   }
 
+  /** @param {Message} message Zeppelin's code gets it next */
+  expect(message) {
+    const {op, data} = message;
+    if (/^NOTE(_REVISION)?$|^PARAGRAPH_(ADDED|REMOVED|MOVED)$/.test(op)) {
+      this.findBoxes();
+      follow(this.note, message);
+      this.note.paragraphs = /** @type {Note} */ (data?.note ?? this.note).paragraphs.map(({id}) => ({id}));
+    }
+  }
+
+  /** Identifies new elements by their order, once the page has drawn all. An element keeps its paragraph. */
+  findBoxes() {
+    const drawn = [...document.getElementsByTagName('zeppelin-notebook-paragraph')];
+    const known = new Set(this.boxes.values());
+    const ids = this.note.paragraphs.map(({id}) => id);
+    if (drawn.length === ids.length && drawn.every((box, i) => !known.has(box) || this.boxes.get(ids[i]) === box)) {
+      this.boxes = new Map(drawn.map((box, i) => [ids[i], box]));
+    }
+  }
+
   /**
    * @param {string} paragraphId
    * @param {() => void} written called after each `write`
    * @returns {Editor | undefined}
    */
   of(paragraphId, written) {
+    if (!this.boxes.get(paragraphId)?.isConnected) {
+      this.findBoxes();
+    }
     /** @type {any} */
-    const element = document.getElementById(`${paragraphId}_editor`)
-      ?? document.querySelector(`[data-testid="${CSS.escape(paragraphId)}"] .monaco-editor[data-uri]`);
+    const element = document.getElementById(`${paragraphId}_editor`) ?? this.boxes.get(paragraphId)
+      ?.querySelector('zeppelin-notebook-paragraph-code-editor .monaco-editor[data-uri]');
+    if (!element?.isConnected) {
+      return undefined;
+    }
     const {monaco} = /** @type {any} */ (window);
-    const model = element?.dataset.uri && monaco?.editor.getModel(monaco.Uri.parse(element.dataset.uri));
-    const editor = model ? ofMonaco(model, written) : element?.env && ofAce(element.env.editor, written);
-    return editor && {...editor, used: this.used.has(element)};
+    const model = element.dataset.uri && monaco?.editor.getModel(monaco.Uri.parse(element.dataset.uri));
+    const editor = model ? ofMonaco(model, written) : element.env && ofAce(element.env.editor, written);
+    return editor && {...editor, used: this.used.has(element), focused: element.contains(document.activeElement)};
   }
 
-  /** For a moment, only the user can move the focus or the view away from the present editor. */
+  /** For a moment, only the user can move the focus or the view away from the present editor or field. */
   keepFocus() {
     const active = document.activeElement;
-    const editor = active?.closest(EDITORS);
+    const editor = active?.closest(`${EDITORS}, input`);
     if (!(active instanceof HTMLElement) || !editor) {
       return;
     }

@@ -1,23 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins the unsaved changes of the user with what the owner of the note reports. Has no clock, socket or DOM. */
 
-import {differences, follow} from './note.js';
-import {applyPatch, digest, makePatch, merge} from './text.js';
+import {CONFLICT, Conflicts} from './conflicts.js';
+import {WHOLE_NOTE, WITH_TEXT, carrying, contents, fieldsOf, joinFields} from './fields.js';
+import {differences, equal, follow, looksSame} from './note.js';
+import {PersonalCopies} from './personal.js';
+import {placeOf, premiseOf} from './premises.js';
+import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
 
 /**
+ * @import {Fields} from './fields.js'
  * @import {Message, Note, Paragraph} from './note.js'
+ * @import {Premise} from './premises.js'
  *
  * @typedef {object} Editor
  * @property {boolean} used false while it may still be loading the text that the page was sent
+ * @property {boolean} focused
  * @property {() => string} read
- * @property {(text: string) => void} write keeps cursor, selection and undo history
+ * @property {(text: string) => void} write keeps cursor and selection; clears the undo history, as Zeppelin does
  *
  * @typedef {object} Page
  * @property {(message: Message) => void} show passes a message to Zeppelin's code
  * @property {(paragraphId: string) => Editor | undefined} editor
  * @property {(noteId: string) => boolean} shows
  * @property {() => void} keepFocus the next messages must not move the cursor to another paragraph
- * @property {(sentence: string, unsaved?: {id: string, text: string}) => void} tell
+ * @property {(sentence: string, unsaved?: {id: string, text: string}, closed?: () => void) => void} tell
  *
  * @typedef {object} Request a message of the page, until nothing can lose it
  * @property {Message} message
@@ -27,38 +34,24 @@ import {applyPatch, digest, makePatch, merge} from './text.js';
  * @property {number} attempts
  * @property {number} [since] when the user made it, in milliseconds; absent if this script did
  * @property {boolean} [late] it has waited through an interruption
- * @property {{id: string, before: string, after: string, base?: string, sent?: string}} [edit] its change of a
- *   text; base and sent are before and after at its last transmission
- * @property {string} [lastStart] for a run: the start of the paragraph's previous run
- * @property {{number: number, witnesses: string[]}} [first] for a run: the first transmission that may have begun it
+ * @property {{id: string, before: string, after: string, base?: string, sent?: string, conflict?: boolean}} [edit]
+ *   its change of a text; base and sent are before and after at its last transmission
+ * @property {Premise} [premise]
+ * @property {string} [refusal] why it must not be sent, or sent again; empty if the user need not know
+ * @property {boolean} [withdrawn]
  */
 
-const WITH_TEXT = new Set(['COMMIT_PARAGRAPH', 'RUN_PARAGRAPH', 'PARAGRAPH_EXECUTED_BY_SPELL']);
 const MOVE_FOCUS = new Set(['PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED', 'PARAGRAPH_MOVED', 'NOTE_UPDATED']);
 
-/**
- * Editors change the ends of lines by themselves.
- * @param {string | undefined} a
- * @param {string | undefined} b
- */
-function sameLines(a, b) {
-  return (a ?? '').replaceAll('\r', '') === (b ?? '').replaceAll('\r', '');
-}
+/** For so many ticks after an interruption, the delayed changes of all users arrive. */
+const UNSETTLED_TICKS = 120;
 
 /**
- * Completes the sentence about a request that is given up. With a witness, a run begins before its save.
- * @param {Request} request
+ * @param {Paragraph} paragraph
+ * @param {Fields} fields
  */
-export function doubt({first}) {
-  return first?.witnesses.length ? ' An attempt before the interruption may have run it. Check its effects.' : '';
-}
-
-/**
- * @param {Request} request a run that is given up
- * @param {string} reason
- */
-export function notRun(request, reason) {
-  return `${doubt(request) ? 'Your run was not repeated' : 'Your paragraph was not run'}. ${reason}.${doubt(request)}`;
+function withFields(paragraph, {title, config, params}) {
+  return {...paragraph, title, config, settings: {...paragraph.settings, params}};
 }
 
 /** One open note. Its editors show the texts of the owner with the changes of the user on top. */
@@ -74,10 +67,19 @@ export class Edits {
     this.requests = requests;
     /** The page shows an old revision, whose paragraphs have the same ids. */
     this.hidden = false;
-    /** @type {Set<string>} ids of the paragraphs that the user has removed */
-    this.discarded = new Set();
+    /** @type {Map<string, string>} by id: the texts of the paragraphs that the user has removed */
+    this.discarded = new Map();
     /** @type {Map<string, string>} by paragraph id: the text that Zeppelin's code takes for saved despite a draft */
     this.beforeDraft = new Map();
+    /** While positive, the owner's messages leave the user in the present editor. */
+    this.unsettledTicks = 0;
+    this.conflicts = new Conflicts(page, (paragraph) => this.name(paragraph));
+    this.copies = new PersonalCopies(this.personal() ? note.paragraphs : [], this.conflicts);
+    note.paragraphs.forEach((paragraph) => this.conflicts.read(paragraph));
+  }
+
+  personal(note = this.note) {
+    return note.config?.personalizedMode === 'true';
   }
 
   /** @param {string} id */
@@ -107,6 +109,25 @@ export class Edits {
     return editor?.used ? editor : undefined;
   }
 
+  /** @param {string} id */
+  shown(id) {
+    return this.usedEditor(id)?.read() ?? this.wanted(id);
+  }
+
+  hasDrafts() {
+    return this.note.paragraphs.some(({id}) => !sameLines(this.shown(id), this.wanted(id)));
+  }
+
+  /**
+   * The fields after all requests.
+   * @param {string} id
+   * @returns {Fields}
+   */
+  fields(id) {
+    return this.requests.flatMap(({premise, state}) => (state !== 'done' && premise?.fields.get(id)) || [])
+      .reduce((theirs, {base, mine}) => joinFields(base, mine, theirs), fieldsOf(this.note, id));
+  }
+
   /**
    * Queues a change of this note.
    * @param {Message} message
@@ -132,6 +153,14 @@ export class Edits {
         }
       }
     }
+    if (message.op !== 'PATCH_PARAGRAPH') {
+      request.premise = premiseOf(message, this);
+      request.premise.cancels.forEach((run) => Object.assign(run, {refusal: ''}));
+    }
+    this.conflicts.review((id) => this.shown(id));
+    if (message.op.startsWith('RUN_') && contents(message).some(({id}) => this.conflicts.isUnseen(id))) {
+      request.refusal = 'The code has two versions of some lines';
+    }
     this.requests.splice(at, 0, request);
   }
 
@@ -153,7 +182,7 @@ export class Edits {
     } else if (op === 'RUN_ALL_PARAGRAPHS') {
       this.addDrafts();
     } else if (op === 'PARAGRAPH_REMOVE') {
-      this.discarded.add(data.id);
+      this.discarded.set(data.id, this.shown(data.id));
     }
     if (text !== undefined) {
       this.beforeDraft.delete(data.id);
@@ -172,8 +201,10 @@ export class Edits {
     }
   }
 
-  /** Zeppelin sends nothing if the user takes a draft back, although this script has saved that draft. */
-  addUndoneDrafts() {
+  tick() {
+    this.unsettledTicks--;
+    this.conflicts.review((id) => this.shown(id));
+    /* Zeppelin sends nothing if the user takes a draft back, although this script has saved that draft. */
     for (const [id, text] of this.beforeDraft) {
       if (this.paragraph(id) && this.usedEditor(id)?.read() === text) {
         this.beforeDraft.delete(id);
@@ -183,16 +214,28 @@ export class Edits {
   }
 
   /**
-   * True for a run of code that has changed since the user has started it.
+   * The data of a request without the values that would take back the changes of others.
    * @param {Request} request
    */
-  runsOtherCode({message: {op, data}, edit, late}) {
-    if (op === 'RUN_ALL_PARAGRAPHS' && late) {
-      /** @type {{id: string, paragraph?: string}[]} */
-      const all = JSON.parse(data.paragraphs);
-      return all.some(({id, paragraph}) => !sameLines(paragraph, this.paragraph(id)?.text));
+  onlyOwnChanges({message, premise}) {
+    const others = new Map();
+    for (const [id, {base, mine}] of premise?.fields ?? []) {
+      const paragraph = this.paragraph(id);
+      let joined = joinFields(base, mine, fieldsOf(this.note, id), ([kind, name], value) => {
+        const what = kind === 'title' ? kind : `${kind === 'params' ? 'form value' : 'setting'} "${name}"`;
+        const secret = (paragraph?.settings?.forms ?? this.note.noteForms)?.[name]?.type === 'Password';
+        this.page.tell(`Somebody else has changed the ${what} of ${paragraph ? this.name(paragraph) : 'the note'} meanwhile.`
+          + ' Your change was not saved.', typeof value === 'string' && !secret ? {id: id + what, text: value} : undefined);
+      });
+      if (message.op.startsWith('RUN_')) {
+        const config = {...joined.config, ...joined.config[CONFLICT] && {[CONFLICT]: ''}};
+        joined = {...joined, config, params: {...joined.params, ...mine.params}};
+      }
+      if (!equal(joined, mine)) {
+        others.set(id, joined);
+      }
     }
-    return op === 'RUN_PARAGRAPH' && edit !== undefined && !sameLines(edit.after, data.paragraph);
+    return carrying(message, others);
   }
 
   /**
@@ -202,31 +245,52 @@ export class Edits {
    * @returns {{message: Message, digests: string[]}} digests: of the text before and afterwards
    */
   prepare(request, patches) {
-    const {message, edit} = request;
-    const data = {...message.data};
+    const {message, edit, late, since} = request;
+    const data = this.onlyOwnChanges(request);
     let {op} = message;
     if (typeof data.index === 'number') {
-      data.index = Math.min(data.index, this.note.paragraphs.length - Number(op === 'MOVE_PARAGRAPH'));
+      data.index = placeOf(request, this.note);
     }
-    const paragraph = edit && this.paragraph(edit.id);
-    if (!edit || !paragraph) {
-      return {message: {...message, data}, digests: []};
+    const paragraph = this.paragraph(data.id);
+    const before = paragraph?.text ?? '';
+    if (edit && paragraph) {
+      edit.after = op === 'RUN_PARAGRAPH' ? data.paragraph : edit.after;
+      Object.assign(edit, {before, base: before, sent: edit.after});
+      /* A draft stands for the commit that the page would have sent, and only that reaches a personal copy. */
+      const commits = edit.conflict || (since === undefined && (!patches || this.personal()));
+      if (op !== 'PATCH_PARAGRAPH') {
+        data.paragraph = edit.after;
+      } else if (commits || /\p{Cs}/u.test(before + edit.after)) {
+        op = 'COMMIT_PARAGRAPH';
+        Object.assign(data, this.content(paragraph, edit.after));
+      } else {
+        Object.assign(data, {noteId: this.note.id, patch: makePatch(before, edit.after)});
+      }
+      if (edit.conflict && op !== 'RUN_PARAGRAPH') {
+        data.config = {...data.config, [CONFLICT]: digest(edit.after)};
+      }
+      if (op === 'PATCH_PARAGRAPH' && this.personal()) {
+        this.copies.patched(paragraph, true);
+      }
     }
-    edit.before = paragraph.text ?? '';
-    edit.base = edit.before;
-    edit.sent = edit.after;
-    request.lastStart = paragraph.dateStarted;
-    /* A patch does not change the personal copy of a paragraph. */
-    const personal = this.note.config?.personalizedMode === 'true';
-    if (op !== 'PATCH_PARAGRAPH') {
-      data.paragraph = edit.after;
-    } else if (patches && !personal && !/\p{Cs}/u.test(edit.before + edit.after)) {
-      Object.assign(data, {noteId: this.note.id, patch: makePatch(edit.before, edit.after)});
-    } else {
-      op = 'COMMIT_PARAGRAPH';
-      Object.assign(data, this.content(paragraph, edit.after));
+    /* The owner compares with the shared text, from which a personal copy may differ. */
+    const compared = paragraph && (edit || op === 'PARAGRAPH_REMOVE') && (!this.personal() || (late && !WITH_TEXT.has(op)));
+    return {message: {...message, op, data}, digests: compared ? [before, edit?.after ?? before].map(digest) : []};
+  }
+
+  /**
+   * Lets the owner return a change that has crossed another one; see Seen.java.
+   * @param {Request} request
+   */
+  seen({message: {data}, premise, late, since, edit}) {
+    if (late || since === undefined || edit?.conflict) {
+      return 'late';
     }
-    return {message: {...message, op, data}, digests: personal ? [] : [edit.before, edit.after].map(digest)};
+    const {title, params} = fieldsOf(this.note, data.id);
+    const values = Object.entries(params).filter(([, value]) => typeof value === 'string');
+    return premise?.fields.has(data.id) && !this.personal()
+      ? [digest(title ?? ''), ...values.map((each) => each.map(digest).join('='))].join(' ')
+      : undefined;
   }
 
   /**
@@ -238,17 +302,36 @@ export class Edits {
   }
 
   /**
-   * The owner has executed a change of a text, or has refused it because it has another text.
+   * The owner has executed a change, or has refused it because it has another text.
    * @param {Request} request
    * @param {string} [text] the text of the owner, unless it is the one that was sent
    */
-  answered({edit, state}, text) {
-    const paragraph = edit && this.paragraph(edit.id);
-    if (edit && paragraph) {
-      paragraph.text = state === 'done' ? edit.after : edit.before;
-      if (this.takeText(paragraph, text ?? edit.sent ?? '')) {
-        this.show({op: 'PARAGRAPH', data: {paragraph}});
+  answered(request, text) {
+    const {edit, state, message: {op, data}, premise} = request;
+    const paragraph = this.paragraph(data.id);
+    if (state === 'done' && op.startsWith('RUN_')) {
+      /* The message about a run can come after the next request has left. */
+      for (const each of this.note.paragraphs) {
+        const change = premise?.fields.get(each.id);
+        Object.assign(each, change && withFields(each, joinFields(change.base, change.mine, fieldsOf(this.note, each.id))));
       }
+    }
+    if (state !== 'done' && op === 'PARAGRAPH_REMOVE') {
+      request.refusal = 'Somebody else has changed the paragraph meanwhile';
+    }
+    if (!paragraph || (!edit && text === undefined)) {
+      return;
+    }
+    if (state !== 'done' && this.personal()) {
+      /* The shared text is that of another user, so the patch does not fit. The user's copy takes the whole text. */
+      request.since = edit ? undefined : request.since;
+      return;
+    }
+    if (edit) {
+      paragraph.text = state === 'done' ? edit.after : edit.before;
+    }
+    if (this.takeText(paragraph, text ?? edit?.sent ?? '')) {
+      this.show({op: 'PARAGRAPH', data: {paragraph}});
     }
   }
 
@@ -277,15 +360,18 @@ export class Edits {
    */
   rebase(paragraph, text, shown) {
     let result = {text, conflict: false};
+    let conflict = false;
     for (const edit of this.waiting(paragraph.id)) {
       const base = edit.before;
       edit.before = result.text;
       result = merge(base, edit.after, result.text);
       edit.after = result.text;
-      if (result.conflict) {
-        this.page.tell(`Somebody else has changed the same lines of ${this.name(paragraph)}.`
-          + ' The paragraph has both changes. Check its text.');
-      }
+      conflict ||= result.conflict;
+      edit.conflict ||= conflict;
+    }
+    if (conflict) {
+      this.unsettledTicks = UNSETTLED_TICKS;
+      this.conflicts.found(paragraph, result.text);
     }
     paragraph.text = text;
     if (result.text === shown) {
@@ -298,7 +384,8 @@ export class Edits {
 
   /** @param {Paragraph} paragraph */
   name(paragraph) {
-    return `paragraph ${paragraph.title ? `"${paragraph.title}"` : this.note.paragraphs.indexOf(paragraph) + 1}`;
+    const {id, title} = paragraph;
+    return `paragraph ${title ? `"${title}"` : this.note.paragraphs.findIndex((each) => each.id === id) + 1}`;
   }
 
   /**
@@ -306,14 +393,16 @@ export class Edits {
    * @param {Paragraph} paragraph
    */
   withOwnChanges(paragraph) {
-    const text = this.usedEditor(paragraph.id)?.read() ?? this.wanted(paragraph.id);
-    const commit = this.requests.filter(({message: {op, data}, state}) =>
-      op === 'COMMIT_PARAGRAPH' && data.id === paragraph.id && state !== 'done').at(-1)?.message.data;
-    return {
-      ...paragraph,
-      ...commit && {title: commit.title, config: {...paragraph.config, ...commit.config}},
-      ...text !== (paragraph.text ?? '') && {text},
-    };
+    const {id} = paragraph;
+    const text = this.shown(id);
+    const fields = this.fields(id);
+    const own = equal(fields, fieldsOf(this.note, id)) ? {...paragraph} : withFields(paragraph, fields);
+    if (this.unsettledTicks > 0 && own.config?.editorHide && own.config.editorSetting?.editOnDblClick
+        && this.page.editor(id)?.focused) {
+      /* The new interface sends nothing when a double click opens an editor. */
+      own.config = {...own.config, editorHide: false, tableHide: true};
+    }
+    return {...own, ...text !== (paragraph.text ?? '') && {text}};
   }
 
   /** @param {Message} message */
@@ -324,48 +413,74 @@ export class Edits {
     }
     const expected = this.requests.some((each) => each.kind === 'change' && each.state === 'sent'
       && !each.late && each.since !== undefined && each.message.op !== 'PATCH_PARAGRAPH');
-    if (MOVE_FOCUS.has(op) && !expected) {
+    if (MOVE_FOCUS.has(op) && !expected && this.unsettledTicks > 0) {
       this.page.keepFocus();
     }
-    this.page.show(op === 'PARAGRAPH' ? {...message, data: {paragraph: this.withOwnChanges(data.paragraph)}} : message);
+    const note = this.fields(WHOLE_NOTE);
+    const changed = !equal(note, fieldsOf(this.note, WHOLE_NOTE));
+    this.page.show({...message, data: {
+      ...data,
+      ...op === 'PARAGRAPH' && {paragraph: this.withOwnChanges(data.paragraph)},
+      ...op === 'NOTE_UPDATED' && changed && {name: note.title, config: note.config},
+      ...op === 'SAVE_NOTE_FORMS' && changed && {formsData: {...data.formsData, params: note.params}},
+    }});
   }
 
-  /** Takes back what the page has shown in advance, such as the status of a run. */
-  showAgain() {
-    this.note.paragraphs.forEach((paragraph) => this.show({op: 'PARAGRAPH', data: {paragraph}}));
+  /**
+   * Takes back what the page has shown in advance for a request that is given up, such as the status of a run.
+   * @param {Message} message
+   */
+  takeBack({op, data}) {
+    const paragraph = this.paragraph(data?.id);
+    const {id, name, config, info} = this.note;
+    if (op === 'PARAGRAPH_REMOVE') {
+      this.discarded.delete(data.id);
+    } else if (/^NOTE_|_MODE$/.test(op) && data?.id === id) {
+      this.page.keepFocus();
+      this.show({op: 'NOTE_UPDATED', data: {name, config, info}});
+    } else if (op === 'RUN_PARAGRAPH' && paragraph
+        && !this.requests.some(({message}) => message.op === op && message.data.id === data.id)) {
+      this.show({op: 'PARAGRAPH', data: {paragraph}});
+    }
   }
 
   /**
    * Handles a message of the owner about a part of the note.
    * @param {Message} message
+   * @param {boolean} withText false if the text in a paragraph is not that of the owner
    * @returns {boolean} false if it does not fit this copy of the note
    */
-  fromOwner(message) {
+  fromOwner(message, withText = true) {
     const {op, data} = message;
     const paragraph = this.paragraph(data.paragraph?.id ?? data.paragraphId ?? data.id);
     if (op === 'PATCH_PARAGRAPH') {
       const text = paragraph && applyPatch(paragraph.text ?? '', data.patch);
       const shown = this.wanted(data.paragraphId);
+      if (paragraph && this.personal()) {
+        this.copies.patched(paragraph, false);
+      }
       if (paragraph && text !== undefined && this.takeText(paragraph, text)) {
         this.show({op, data: {...data, patch: makePatch(shown, this.wanted(paragraph.id))}});
       }
-      return text !== undefined;
+      return text !== undefined || this.personal();
     }
     if (op === 'PARAGRAPH' ? !paragraph : op === 'PARAGRAPH_ADDED' && paragraph) {
       return true;
     }
     if (op === 'PARAGRAPH' && paragraph) {
+      if (this.personal() && withText) {
+        this.copies.received(data.paragraph, paragraph, this.waiting(paragraph.id)[0]?.sent);
+      }
       const text = data.paragraph.text ?? '';
       /* The thread of a run may have read the text before the user's last change. */
       if (text !== (paragraph.text ?? '') && text !== this.waiting(paragraph.id)[0]?.sent
           && this.requests.some(({edit}) => edit?.id === paragraph.id && edit.before === text)) {
         return false;
       }
-      if (this.takeText(paragraph, text)) {
-        /* With an id, the page may drop the message. */
-        delete message.msgId;
-      }
-    } else if (op === 'PARAGRAPH_REMOVED' && paragraph) {
+      this.takeParagraph(paragraph, message);
+      return true;
+    }
+    if (op === 'PARAGRAPH_REMOVED' && paragraph) {
       this.addDrafts([paragraph]);
       this.removed(paragraph, this.wanted(paragraph.id));
     }
@@ -375,11 +490,30 @@ export class Edits {
   }
 
   /**
+   * @param {Paragraph} former
+   * @param {Message} message with the present paragraph
+   */
+  takeParagraph(former, message) {
+    const {paragraph} = message.data;
+    const own = this.requests.find(({edit, state}) => state === 'sent' && edit?.id === former.id);
+    const otherText = this.takeText(former, paragraph.text ?? '');
+    const shown = this.withOwnChanges(former);
+    follow(this.note, message);
+    this.conflicts.read(paragraph, former);
+    /* An echo that the user does not expect would reset a form or a title under the cursor. */
+    const unexpected = own && own.message.op !== 'RUN_PARAGRAPH' && (own.late || own.since === undefined);
+    if (otherText || !unexpected || !looksSame(shown, this.withOwnChanges(paragraph))) {
+      /* The classic interface takes the id of another page for its own, and may drop the message. */
+      this.show({...message, msgId: !otherText && own?.message.msgId === message.msgId ? message.msgId : undefined});
+    }
+  }
+
+  /**
    * Takes all but the text from a message whose order among the changes is unknown.
    * @param {Paragraph} paragraph
    */
   takeStatus(paragraph) {
-    this.fromOwner({op: 'PARAGRAPH', data: {paragraph: {...paragraph, text: this.paragraph(paragraph.id)?.text}}});
+    this.fromOwner({op: 'PARAGRAPH', data: {paragraph: {...paragraph, text: this.paragraph(paragraph.id)?.text}}}, false);
   }
 
   /**
@@ -390,18 +524,22 @@ export class Edits {
   removed(paragraph, shown) {
     const its = this.requests.filter((each) => each.kind === 'change' && each.message.data?.id === paragraph.id);
     const typed = this.waiting(paragraph.id).some((edit) => edit.before !== edit.after);
+    const fields = this.fields(paragraph.id);
+    const filledIn = !equal({...fields, config: {}}, {...fieldsOf(this.note, paragraph.id), config: {}});
     for (const request of its) {
       request.edit = undefined;
+      request.premise = undefined;
       if (request.state === 'new') {
         this.requests.splice(this.requests.indexOf(request), 1);
-        if (request.message.op === 'RUN_PARAGRAPH') {
-          this.page.tell(notRun(request, 'The note does not have the paragraph any more'));
+        if (/^(RUN|MOVE)_/.test(request.message.op) && request.refusal !== '') {
+          const verb = request.message.op === 'RUN_PARAGRAPH' ? 'run' : 'moved';
+          this.page.tell(`Your paragraph was not ${verb}. The note does not have the paragraph any more.`);
         }
       }
     }
-    if (typed && !this.discarded.has(paragraph.id)) {
+    if ((typed || filledIn) && this.discarded.get(paragraph.id) !== shown) {
       const index = this.note.paragraphs.indexOf(paragraph);
-      this.add({op: 'COPY_PARAGRAPH', data: {index, ...this.content(paragraph, shown)}});
+      this.add({op: 'COPY_PARAGRAPH', data: {index, ...this.content(withFields(paragraph, fields), shown)}});
       this.page.tell(`The note has lost ${this.name(paragraph)} while you edited it. Your text goes into a new paragraph.`);
     }
   }
@@ -410,16 +548,16 @@ export class Edits {
    * Removes the changes that a saved note contains, and queues the others again.
    * @param {Note} note
    * @param {number} saved number of the page's last change according to the note
-   * @returns {Set<string>} ids of the paragraphs that the removed changes concern
+   * @returns {Set<string>} ids of the paragraphs that the removed changes have run
    */
   settle(note, saved) {
     const sent = this.requests.filter((each) => each.kind === 'change' && each.state !== 'new');
-    const concerned = new Set();
+    const started = new Set();
     for (const request of sent) {
       const {edit, message: {op}} = request;
       const paragraph = note.paragraphs.find((each) => each.id === edit?.id);
       let last = saved;
-      if (paragraph && op === 'PATCH_PARAGRAPH') {
+      if (paragraph && op === 'PATCH_PARAGRAPH' && !this.personal()) {
         /* A save in the background does not read number and text at one moment. The text decides. */
         for (const other of sent.filter((each) => each.edit?.id === paragraph.id)) {
           const side = [other.edit?.after, other.edit?.before].indexOf(paragraph.text ?? '');
@@ -431,15 +569,14 @@ export class Edits {
         continue;
       }
       this.requests.splice(this.requests.indexOf(request), 1);
-      const known = edit && this.paragraph(edit.id);
-      if (paragraph && known && op === 'RUN_PARAGRAPH') {
-        concerned.add(paragraph.id);
-        if (paragraph.dateStarted === request.lastStart && !['PENDING', 'RUNNING'].includes(paragraph.status)) {
-          this.page.tell(`A server was lost while it started ${this.name(known)}. Check its effects, then run it again.`);
-        }
+      if (edit && op === 'RUN_PARAGRAPH') {
+        started.add(edit.id);
+      }
+      if (edit && WITH_TEXT.has(op) && this.personal()) {
+        this.copies.saved(edit.id, edit.after);
       }
     }
-    return concerned;
+    return started;
   }
 
   /**
@@ -455,6 +592,18 @@ export class Edits {
       whole || texts.get(id) !== (text ?? '') || this.requests.some(({edit}) => edit?.id === id)));
     const shown = old.paragraphs.map(({id}) => this.wanted(id));
     const doubtful = saved === undefined ? new Set() : this.settle(note, saved);
+    if (!this.personal(note)) {
+      this.copies = new PersonalCopies([], this.conflicts);
+    } else if (saved !== undefined) {
+      for (const copy of note.paragraphs) {
+        const at = old.paragraphs.findIndex(({id}) => id === copy.id);
+        const text = this.waiting(copy.id)[0]?.before ?? shown[at];
+        this.copies.keep(copy, whole || at < 0 ? undefined : {...old.paragraphs[at], text});
+        texts.set(copy.id, copy.text ?? '');
+      }
+      /* Zeppelin leaves the forms of the note out of a user's copy. */
+      Object.assign(note, !whole && {noteForms: old.noteForms, noteParams: old.noteParams});
+    }
     old.paragraphs.forEach((paragraph, index) => {
       const text = texts.get(paragraph.id);
       if (text === undefined) {
@@ -464,11 +613,13 @@ export class Edits {
       }
     });
     this.note = note;
+    note.paragraphs.forEach((each) => this.conflicts.read(each, old.paragraphs.find(({id}) => id === each.id)));
     if (whole) {
       const paragraphs = note.paragraphs.map((each) => this.withOwnChanges(each));
       this.hidden = false;
       this.page.show({op: 'NOTE', data: {note: {...note, paragraphs}}});
     } else {
+      this.unsettledTicks = UNSETTLED_TICKS;
       differences(old, note, doubtful).forEach((message) => this.show(message));
     }
   }

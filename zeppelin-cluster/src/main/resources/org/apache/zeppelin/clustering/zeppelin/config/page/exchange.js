@@ -2,13 +2,14 @@
 /* Delivers each message of a page once, across connections and owners. Has no clock, socket or DOM.
  * docs/design/pages.md describes the protocol. */
 
-import {Edits, doubt, notRun} from './edits.js';
-import {fillIn, longTexts} from './note.js';
+import {Edits} from './edits.js';
+import {equal, fillIn, longTexts} from './note.js';
+import {cannotWait, objection, premiseOf} from './premises.js';
 
 /**
  * @import {Page, Request} from './edits.js'
  * @import {Message, Paragraph} from './note.js'
- * @typedef {{outcome: string, number: number, saved?: number, text?: string, reason?: string}} Receipt
+ * @typedef {{outcome: string, number: number, saved?: number, pages?: string, text?: string, reason?: string}} Receipt
  */
 
 /** These decide which messages the server sends afterwards. */
@@ -26,7 +27,15 @@ const PARTS_OF_NOTE = new Set(['PARAGRAPH', 'PATCH_PARAGRAPH', 'PARAGRAPH_ADDED'
 /** After this time, a run or a removal would surprise the user. Text is saved at any age. */
 const MAX_AGE_MILLIS = 600000;
 const MAX_ATTEMPTS = 5;
-const MAX_WITNESSES = 8;
+
+/** After this time without an answer, the user has turned to something else, or has tried again. */
+const DELAY_MILLIS = 1000;
+
+/** The same limit is in PageLedger.java. */
+const SAVED_PAGES = 16;
+
+/** An owner of another release can report others. */
+const OUTCOMES = new Set(['opening', 'done', 'saved', 'stale', 'again', 'failed', 'refused']);
 
 /** A server closes the connection if a message is too large. A shorter request is not the cause. */
 const LARGE_CHARS = 65536;
@@ -39,7 +48,8 @@ export class Exchange {
   /**
    * @param {string} id random, for each page
    * @param {Page} page
-   * @param {(message: Message & {cluster?: string}) => void} send
+   * @param {(message: Message & {cluster?: string}, perishable?: boolean) => void} send the server returns a
+   *   perishable message that the network has held up
    * @param {() => number} now in milliseconds
    */
   constructor(id, page, send, now) {
@@ -69,8 +79,10 @@ export class Exchange {
     this.errors = [];
     /** @type {string[]} */
     this.lastErrors = [];
-    /** @type {string[]} processes that accept each run of this page once, the latest first */
-    this.witnesses = [];
+    /** @type {string[]} the numbers of all pages that the note had at the last opening */
+    this.pages = [];
+    /** The page may show an outdated note. */
+    this.interrupted = false;
     this.patches = false;
     this.number = 0;
     /** The number of the last opening. The owner refuses the changes of other rounds. */
@@ -96,6 +108,13 @@ export class Exchange {
     return this.requests.filter(({kind}) => kind === 'change' || kind === 'command');
   }
 
+  /** What the user reads during an interruption. */
+  advice() {
+    return this.unsaved().length > 0 || this.edits?.hasDrafts()
+      ? 'Your changes are not saved yet. Keep this page open: it saves them as soon as it can.'
+      : 'The connection to Zeppelin is lost. This page keeps trying.';
+  }
+
   /** @param {Message} message */
   fromPage(message) {
     const {op, data, principal, ticket, roles} = message;
@@ -113,7 +132,8 @@ export class Exchange {
       edits.fromPage(message, this.now());
     } else {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
-      this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now()});
+      const premise = op === 'NOTE_RENAME' && this.edits?.note.id === data.id && edits ? premiseOf(message, edits) : undefined;
+      this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now(), premise});
     }
     this.proceed();
   }
@@ -131,6 +151,13 @@ export class Exchange {
 
   /** Sends what may be sent. A change waits for the outcome of the one before it. */
   proceed() {
+    for (const request of this.unsaved().filter(({state}) => state === 'new')) {
+      const waits = this.interrupted || request.late || (request.message.op.startsWith('RUN_') && this.isDelayed(request));
+      const reason = request.refusal ?? (waits ? cannotWait(request) : undefined);
+      if (reason !== undefined) {
+        this.withdraw(request, reason);
+      }
+    }
     for (;;) {
       const next = this.requests.find(({kind, state}) => state === 'new' && (kind !== 'read' || this.phase !== 'pausing'));
       const earlier = this.unsaved().filter(({state}) => state !== 'new');
@@ -149,6 +176,11 @@ export class Exchange {
   }
 
   /** @param {Request} request */
+  isDelayed({late, since = Infinity}) {
+    return late || this.now() - since > DELAY_MILLIS;
+  }
+
+  /** @param {Request} request */
   turnTo(request) {
     const earlier = this.requests.splice(0, this.requests.indexOf(request) + 1);
     /* A read without data is not about the former view. */
@@ -160,7 +192,7 @@ export class Exchange {
       this.former ??= this.edits;
       this.edits = undefined;
     }
-    this.open();
+    this.open(false);
   }
 
   /** Opens the former note again. Zeppelin applies a change to the open note, whichever note the change names. */
@@ -185,27 +217,34 @@ export class Exchange {
       return false;
     } else if (old && request.kind !== 'read' && (!edit || message.op === 'RUN_PARAGRAPH')) {
       reason = 'It has waited for more than ten minutes';
-    } else if (request.kind === 'change' && this.edits?.runsOtherCode(request)) {
-      reason = 'Somebody else has changed the code meanwhile';
     } else {
-      return true;
+      reason = this.edits && objection(request, this.edits.note);
     }
-    if (edit) {
-      this.keepOnlyText(request, reason);
-    } else {
-      this.abandon([request], reason);
+    if (reason !== undefined) {
+      this.withdraw(request, reason);
     }
-    return edit !== undefined;
+    return reason === undefined;
   }
 
   /**
-   * @param {Request} request a run
-   * @param {string} reason
+   * Gives up a request that the owner has not executed. What the user has typed for a run is still saved.
+   * @param {Request} request
+   * @param {string} reason empty if the user need not know
    */
-  keepOnlyText(request, reason) {
-    request.message = {op: 'COMMIT_PARAGRAPH', data: {...request.message.data, noteId: this.noteId()}};
-    this.page.tell(notRun(request, reason));
-    request.first = undefined;
+  withdraw(request, reason) {
+    const {message, edit, premise} = request;
+    const {base, mine} = premise?.fields.get(message.data.id) ?? {};
+    request.withdrawn = true;
+    request.refusal = undefined;
+    if (edit && !equal([edit.before, base?.title, base?.params], [edit.after, mine?.title, mine?.params])) {
+      request.message = {op: 'COMMIT_PARAGRAPH', data: {...message.data, noteId: this.noteId()}};
+    } else {
+      this.remove(request);
+    }
+    if (reason) {
+      this.page.tell(`${edit ? 'Your paragraph was not run' : `Zeppelin has not executed ${this.describe(request)}`}. ${reason}.`);
+    }
+    this.edits?.takeBack(message);
   }
 
   /** @param {Request} request */
@@ -216,38 +255,37 @@ export class Exchange {
     const msgId = request.late ? undefined : message.msgId;
     request.state = 'sent';
     request.attempts++;
-    if (change && message.op === 'RUN_PARAGRAPH') {
-      request.first ??= {number: this.number + 1, witnesses: this.witnesses};
-    }
-    const clusterRun = request.first && `${request.first.number}:${request.first.witnesses.join(',')}`;
-    request.number = this.transmit({...message, msgId, clusterRun}, change ? 'change' : 'other', digests);
+    /* A slow line delays each transmission, so only the first one is perishable. */
+    const perishable = Boolean(change) && request.number === 0 && JSON.stringify(message).length < LARGE_CHARS;
+    const clusterSeen = change ? this.edits?.seen(request) : undefined;
+    request.number = this.transmit({...message, msgId, clusterSeen}, change ? 'change' : 'other', digests, perishable);
     this.probe = 0;
   }
 
   /**
-   * @param {Message & {clusterRun?: string}} message
+   * @param {Message & {clusterSeen?: string}} message
    * @param {'open' | 'change' | 'other'} kind
    * @param {string[]} digests
    */
-  transmit(message, kind, digests = []) {
+  transmit(message, kind, digests = [], perishable = false) {
     const mark = [kind, this.id, this.noteId() ? this.round : 0, ++this.number, ...digests];
-    this.send({...message, ...this.login, cluster: mark.join(' ')});
+    this.send({...message, ...this.login, cluster: mark.join(' ')}, perishable);
     return this.number;
   }
 
   /** Begins a round: opens the view again, and learns which changes the note contains. */
-  open() {
+  open(interrupted = true) {
+    this.interrupted ||= interrupted;
     if (this.phase === 'offline') {
       return;
     }
     if (!this.login) {
       this.phase = 'open';
+      this.interrupted = false;
       return;
     }
     this.phase = 'opening';
     this.round = this.number + 1;
-    /* The interruption may have ended them. */
-    this.witnesses = [];
     this.roundAnswered = false;
     this.ticks = 0;
     this.probe = 0;
@@ -264,19 +302,42 @@ export class Exchange {
   /** The round has begun. What has no answer by now will get none. */
   opened() {
     for (const request of [...this.requests]) {
-      request.late ||= !this.asked;
+      request.late ||= this.interrupted;
       if (request.state === 'sent' && request.kind === 'read') {
         request.state = 'new';
       } else if (request.state === 'sent') {
         this.remove(request);
-        this.page.tell(`The server did not confirm ${this.describe(request)}. Check the result before you try again.`);
+        this.tellUnconfirmed(request);
       }
     }
     this.phase = 'open';
+    this.interrupted = false;
     this.asked = false;
     this.former = undefined;
     this.failures = 0;
     this.patience = ANSWER_TICKS;
+  }
+
+  /** @param {Request} request */
+  tellUnconfirmed(request) {
+    this.page.tell(`The server did not confirm ${this.describe(request)}. Check the result before you try again.`);
+  }
+
+  /**
+   * If the numbers of other pages may have pushed that of this page out of the note, only texts are repeated.
+   * @param {Receipt} opening
+   */
+  checkNumbers({saved, pages = ''}) {
+    const former = this.pages;
+    this.pages = pages.split(' ');
+    if (!saved && this.pages.length >= SAVED_PAGES && !this.pages.some((each) => former.includes(each))) {
+      for (const request of this.requests.filter(({kind, state}) => kind === 'change' && state !== 'new')) {
+        if (request.since !== undefined && !/^(PATCH|COMMIT)_/.test(request.message.op)) {
+          request.refusal = '';
+          this.tellUnconfirmed(request);
+        }
+      }
+    }
   }
 
   /** There is a new connection. */
@@ -290,10 +351,11 @@ export class Exchange {
   }
 
   disconnected() {
-    for (const request of this.requests.filter((each) => JSON.stringify(each).length < LARGE_CHARS)) {
+    for (const request of this.requests.filter((each) => JSON.stringify([each.message, each.edit]).length < LARGE_CHARS)) {
       request.attempts = 0;
     }
     this.phase = 'offline';
+    this.interrupted = true;
     this.announced = undefined;
     this.errors = [];
     this.reason = '';
@@ -309,13 +371,15 @@ export class Exchange {
       this.patience *= 2;
       this.open();
     }
-    this.edits?.addUndoneDrafts();
+    this.edits?.tick();
     this.proceed();
   }
 
   /** @param {Message} message */
   fromServer(message) {
     const {op, data} = message;
+    /* Both interfaces export the note as they have received it. */
+    delete (data?.note ?? data)?.info?.clusterReceipts;
     this.patches ||= op === 'COLLABORATIVE_MODE_STATUS';
     if (this.edits && op === 'NOTE_REVISION') {
       this.edits.hidden = true;
@@ -362,6 +426,7 @@ export class Exchange {
     if (announced?.receipt.number === this.round) {
       fillIn(note, this.known);
       this.known = new Map();
+      this.checkNumbers(announced.receipt);
       if (this.edits) {
         this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
       } else {
@@ -374,7 +439,9 @@ export class Exchange {
         this.edits.takeStatus(paragraph);
       }
     } else if (!announced && this.phase === 'open') {
-      this.edits?.replace(note, undefined, true);
+      /* A delayed answer, as to a rename, must not replace the editor in which the user has gone on typing. */
+      const delayed = this.unsaved().some((each) => each.state === 'sent' && this.isDelayed(each));
+      this.edits?.replace(note, undefined, !delayed || this.edits.hidden);
     } else if (!announced && this.phase === 'opening') {
       /* A former owner may have sent it, but only the present one answers each time. */
       if (++this.unannounced > MAX_ATTEMPTS) {
@@ -387,8 +454,7 @@ export class Exchange {
   /** @param {Receipt} receipt */
   receive(receipt) {
     const {outcome, number} = receipt;
-    if (outcome === 'witness') {
-      this.witnesses = [...new Set([receipt.text ?? '', ...this.witnesses])].slice(0, MAX_WITNESSES);
+    if (!OUTCOMES.has(outcome)) {
       return;
     }
     const request = this.requests.find((each) => each.number === number && each.state !== 'new');
@@ -409,7 +475,7 @@ export class Exchange {
       this.endOpening(receipt, interrupted);
     } else if (number === this.probe && !interrupted) {
       this.probe = -1;
-    } else if (request && (this.phase === 'open' || request.kind !== 'change' || ['again', 'skipped'].includes(outcome))) {
+    } else if (request && (this.phase === 'open' || request.kind !== 'change' || outcome === 'again')) {
       this.endRequest(request, receipt);
     }
     if (interrupted && number > this.round && this.phase === 'open') {
@@ -452,16 +518,10 @@ export class Exchange {
    * @param {Receipt} receipt
    */
   endRequest(request, {outcome, text, reason}) {
-    if (['again', 'stale', 'refused', 'skipped'].includes(outcome) && request.first?.number === request.number) {
-      request.first = undefined;
-    }
     if (outcome === 'again' || outcome === 'stale') {
       request.state = 'new';
       /* A text that does not survive its transmission would be stale for ever. */
       request.attempts -= Number(outcome === 'again' || text !== request.edit?.base);
-    } else if (outcome === 'skipped') {
-      this.keepOnlyText(request, 'Another request has started it, or has personalised the note, at the same moment');
-      this.edits?.showAgain();
     } else if (outcome === 'failed') {
       if (request.kind === 'command') {
         this.remove(request);
@@ -480,7 +540,7 @@ export class Exchange {
       this.errors = request.since === undefined ? [] : this.errors;
       this.abandon([request], why, this.errors.length > 0);
     }
-    if (outcome === 'done' || outcome === 'stale') {
+    if (request.kind === 'change' && (outcome === 'done' || outcome === 'stale')) {
       this.edits?.answered(request, text);
     }
     if (request.kind === 'change' && outcome !== 'saved') {
@@ -515,17 +575,13 @@ export class Exchange {
     for (const request of requests) {
       const {edit, message, since} = request;
       this.remove(request);
-      this.edits?.discarded.delete(message.data?.id);
       const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
       if (text) {
-        this.page.tell(`This text was not saved. ${reason}.${doubt(request)}`, {id: edit?.id ?? text, text});
+        this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
       } else if (!explained) {
-        const verb = doubt(request) ? 'repeated' : 'executed';
-        this.page.tell(`Zeppelin has not ${verb} ${this.describe(request)}. ${reason}.${doubt(request)}`);
+        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.`);
       }
-    }
-    if (requests.some(({message}) => message.op.startsWith('RUN_'))) {
-      this.edits?.showAgain();
+      this.edits?.takeBack(message);
     }
   }
 

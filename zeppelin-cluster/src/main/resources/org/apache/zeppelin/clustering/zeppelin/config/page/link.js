@@ -32,9 +32,12 @@ const MAX_RETRY_TICKS = 16;
 /** So many attempts follow each other at once, because the next one reaches another server. */
 const QUICK_ATTEMPTS = 3;
 
+/** Firefox delays a websocket more after each failed handshake, by up to 60 s. After so many, HTTP must answer first. */
+const BLIND_HANDSHAKES = 2;
+
 export class Link {
   /**
-   * @param {(events: WireEvents) => Wire} dial
+   * @param {(events: WireEvents, probe: boolean) => Wire} dial probe: only if a request over HTTP succeeds
    * @param {LinkListener} listener
    */
   constructor(dial, listener) {
@@ -50,6 +53,10 @@ export class Link {
     this.arriving = [];
     /** The page looks after the connection itself. */
     this.passive = false;
+    /** The number of heartbeats on the present connection. */
+    this.beats = 0;
+    /** The attempts since the last handshake that has succeeded. */
+    this.handshakes = 0;
     this.attempts = 0;
     this.attemptTicks = 0;
     this.silentTicks = 0;
@@ -61,7 +68,10 @@ export class Link {
     this.attempts++;
     this.attemptTicks = 0;
     const wire = this.dial({
-      open: () => wire.send(HELLO),
+      open: () => {
+        this.handshakes = 0;
+        wire.send(HELLO);
+      },
       message: (text) => {
         if (wire === this.wire) {
           this.receive(text);
@@ -70,7 +80,7 @@ export class Link {
         }
       },
       close: () => this.drop(wire),
-    });
+    }, this.handshakes++ >= BLIND_HANDSHAKES);
     this.candidate = wire;
   }
 
@@ -95,6 +105,7 @@ export class Link {
     this.arriving = [];
     this.silentTicks = 0;
     this.ageTicks = 0;
+    this.beats = 1;
     former?.close();
     this.listener.connected(older);
   }
@@ -104,6 +115,7 @@ export class Link {
     this.silentTicks = 0;
     const part = /^([+.])(\d+) /.exec(text);
     if (text[0] === '!') {
+      this.beats++;
       this.state = text.slice(1);
       if (this.state === 'ready' && this.ageTicks > 1) {
         this.attempts = 0;

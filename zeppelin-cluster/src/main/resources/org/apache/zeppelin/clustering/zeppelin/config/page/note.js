@@ -21,10 +21,19 @@ const LONG_TEXT = 128;
  * @param {any} b
  * @returns {boolean}
  */
-function equal(a, b) {
+export function equal(a, b) {
   return a instanceof Object && b instanceof Object
     ? Object.keys({...a, ...b}).every((key) => equal(a[key], b[key]))
     : (a ?? null) === (b ?? null);
+}
+
+/**
+ * Whether a page shows the same for both, apart from their texts.
+ * @param {Paragraph} a
+ * @param {Paragraph} b
+ */
+export function looksSame(a, b) {
+  return SHOWN.every((field) => equal(a[field], b[field]));
 }
 
 /**
@@ -107,7 +116,7 @@ export function differences(old, note, doubtful) {
       order.splice(index, 0, ...order.splice(order.indexOf(id), 1));
       messages.push({op: 'PARAGRAPH_MOVED', data: {id, index}});
     }
-    if (doubtful.has(id) || SHOWN.some((field) => !equal(former[field], paragraph[field]))) {
+    if (doubtful.has(id) || !looksSame(former, paragraph)) {
       messages.push({op: 'PARAGRAPH', data: {paragraph}});
     }
   });

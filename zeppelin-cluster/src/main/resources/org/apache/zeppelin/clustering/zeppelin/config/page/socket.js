@@ -21,6 +21,37 @@ const editors = new Editors();
 /** @type {LastingSocket | undefined} */
 let lasting;
 
+/**
+ * @param {string} url
+ * @param {import('./link.js').WireEvents} events
+ * @param {boolean} probe
+ * @returns {import('./link.js').Wire}
+ */
+function dial(url, events, probe) {
+  const closing = new AbortController();
+  /** @type {WebSocket | undefined} */
+  let wire;
+  const open = () => {
+    wire = new NativeSocket(url);
+    listen.call(wire, 'open', events.open);
+    listen.call(wire, 'message', (event) => events.message(/** @type {MessageEvent} */ (event).data));
+    listen.call(wire, 'close', events.close);
+  };
+  if (probe) {
+    fetch(new URL('api/version', url.replace(/^ws/, 'http')), {cache: 'no-store', redirect: 'manual', signal: closing.signal})
+      .then(({status}) => status < 500 && !closing.signal.aborted ? open() : events.close(), events.close);
+  } else {
+    open();
+  }
+  return {
+    send: (text) => wire?.send(text),
+    close: () => wire ? wire.close() : closing.abort(),
+    get bufferedAmount() {
+      return wire?.bufferedAmount ?? 0;
+    },
+  };
+}
+
 class LastingSocket extends EventTarget {
   /** @param {string} url */
   constructor(url) {
@@ -55,18 +86,12 @@ class LastingSocket extends EventTarget {
         editor: (id) => editors.of(id, () => this.markAsSent(id)),
         shows: (noteId) => location.hash.includes(noteId),
         keepFocus: () => editors.keepFocus(),
-        tell: (sentence, unsaved) => banner.tell(sentence, unsaved),
+        tell: (sentence, unsaved, closed) => banner.tell(sentence, unsaved, closed),
       },
-      (message) => this.link.wire?.send(JSON.stringify(message)),
+      (message, perishable) => this.link.wire?.send(JSON.stringify({...message, ...perishable && {clusterBeats: this.link.beats}})),
       Date.now);
     /** @type {Link} */
-    this.link = new Link((events) => {
-      const wire = new NativeSocket(url);
-      listen.call(wire, 'open', events.open);
-      listen.call(wire, 'message', (event) => events.message(/** @type {MessageEvent} */ (event).data));
-      listen.call(wire, 'close', events.close);
-      return wire;
-    }, {
+    this.link = new Link((events, probe) => dial(url, events, probe), {
       connected: (older) => this.connected(older),
       disconnected: () => this.step(() => this.exchange.disconnected(), () => this.closed(1006)),
       message: (text) => this.step(() => this.exchange.fromServer(JSON.parse(text)), () => this.pass(text)),
@@ -132,6 +157,7 @@ class LastingSocket extends EventTarget {
     if (message.op === 'COLLABORATIVE_MODE_STATUS') {
       this.together = message.data.status;
     }
+    editors.expect(message);
     this.deliver(JSON.stringify(message));
   }
 
@@ -191,10 +217,7 @@ class LastingSocket extends EventTarget {
           : exchange.phase === 'open' ? '' : exchange.reason;
       this.delayTicks = reason || (oldest && oldest === this.oldest) ? this.delayTicks + 1 : 0;
       this.oldest = oldest;
-      const advice = exchange.edits
-        ? 'Your changes are not saved yet. Keep this page open: it saves them as soon as it can.'
-        : 'Zeppelin is not available. This page keeps trying.';
-      banner.status(this.delayTicks < NOTICE_TICKS ? '' : advice + (reason && ` (${reason})`));
+      banner.status(this.delayTicks < NOTICE_TICKS ? '' : exchange.advice() + (reason && ` (${reason})`));
     });
   }
 

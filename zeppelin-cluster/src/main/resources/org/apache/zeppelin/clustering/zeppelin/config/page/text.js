@@ -6,7 +6,9 @@
 /** A comparison with more steps gives one hunk for all that differs. */
 const MAX_STEPS = 4e6;
 const LINES = /[^\n]*\n|[^\n]+/g;
-const WORDS = /[\p{L}\p{N}_]+|\r\n|[^]/gu;
+
+/** A word ends only at white space: a date, a path or `limit=100` is one. */
+const WORDS = /\S+|\r\n|\s/g;
 const CHARACTERS = /\r\n|[^]/gu;
 
 /** The characters around a change that Zeppelin's patches have. */
@@ -26,6 +28,15 @@ export function digest(text) {
     second ^= second >>> 15;
   }
   return [text.length, first >>> 0, second >>> 0].map((part) => part.toString(36)).join('.');
+}
+
+/**
+ * Editors change the ends of lines by themselves.
+ * @param {string | undefined} a
+ * @param {string | undefined} b
+ */
+export function sameLines(a, b) {
+  return (a ?? '').replaceAll('\r', '') === (b ?? '').replaceAll('\r', '');
 }
 
 /**
@@ -115,25 +126,21 @@ function refined(base, hunk, token) {
 }
 
 /**
- * Divides a hunk that only inserts or only deletes. A replaced word stays whole, so that no merge mixes
- * the letters of two replacements.
+ * The changes from one text to another as whole words, in the order of their positions.
  * @param {string} base
- * @param {Hunk} hunk
+ * @param {string} text
  */
-function keystrokes(base, hunk) {
-  const parts = refined(base, hunk, CHARACTERS);
-  return parts.every(({from, to}) => from === to) || parts.every(({text}) => !text) ? parts : [hunk];
+function wordHunks(base, text) {
+  return refined(base, {from: 0, to: base.length, text}, LINES).flatMap((hunk) => refined(base, hunk, WORDS));
 }
 
 /**
- * The changes from one text to another, in the order of their positions.
+ * The same changes as single characters, which move a cursor least.
  * @param {string} base
  * @param {string} text
  */
 export function hunks(base, text) {
-  return refined(base, {from: 0, to: base.length, text}, LINES)
-    .flatMap((hunk) => refined(base, hunk, WORDS))
-    .flatMap((hunk) => keystrokes(base, trimmed(base, hunk)));
+  return wordHunks(base, text).flatMap((hunk) => refined(base, trimmed(base, hunk), CHARACTERS));
 }
 
 /**
@@ -152,8 +159,8 @@ export function changed(base, changes, from = 0, to = base.length) {
 }
 
 /**
- * Joins two changed versions of a text. Where both have changed the same characters, the result has
- * both versions of those lines.
+ * Joins two changed versions of a text. Where both have changed the same word, the result has both
+ * versions of those lines. Each word of the result is in one of the versions.
  * @param {string} base
  * @param {string} mine
  * @param {string} theirs
@@ -165,14 +172,17 @@ export function merge(base, mine, theirs) {
   }
   /* Editors change the ends of lines by themselves. */
   [base, mine, theirs] = [base, mine, theirs].map((text) => text.replaceAll('\r\n', '\n'));
-  const own = new Set(hunks(base, mine));
+  const own = new Set(wordHunks(base, mine));
+  const newLine = (/** @type {Hunk} */ {text}) => Number(text[0] === '\n');
+  const all = [...wordHunks(base, theirs), ...own].sort((a, b) => a.from - b.from || a.to - b.to || newLine(a) - newLine(b));
   /** @type {{from: number, to: number, changes: Hunk[]}[]} */
   const blocks = [];
-  for (const hunk of [...hunks(base, theirs), ...own].sort((a, b) => a.from - b.from || a.to - b.to)) {
+  for (const hunk of all) {
     const from = hunk.from === 0 ? 0 : base.lastIndexOf('\n', hunk.from - 1) + 1;
-    const to = hunk.to > hunk.from && base[hunk.to - 1] === '\n'
+    const endsLine = hunk.text ? hunk.text.endsWith('\n') : hunk.from === from;
+    const to = hunk.to > hunk.from && base[hunk.to - 1] === '\n' && endsLine
       ? hunk.to
-      : base.indexOf('\n', hunk.to) + 1 || base.length;
+      : base.indexOf('\n', hunk.to) + 1 || Infinity;
     const last = blocks.at(-1);
     if (last && (from < last.to || from === last.from)) {
       last.to = Math.max(last.to, to);
@@ -184,13 +194,17 @@ export function merge(base, mine, theirs) {
   let conflict = false;
   const joined = blocks.map(({from, to, changes}) => {
     const distinct = changes.filter((hunk, i) => JSON.stringify(hunk) !== JSON.stringify(changes[i - 1]));
-    if (distinct.every((hunk, i) => i === 0 || distinct[i - 1].to <= hunk.from)) {
-      conflict ||= distinct.some((hunk, i) => i > 0 && distinct[i - 1].from === hunk.to);
-      return {from, to, text: changed(base, distinct, from, to)};
-    }
-    conflict = true;
     const first = changed(base, changes.filter((hunk) => !own.has(hunk)), from, to);
     const second = changed(base, changes.filter((hunk) => own.has(hunk)), from, to);
+    const text = changed(base, distinct, from, to);
+    const typed = new Set(` ${first} ${second}`.split(/\s+/));
+    const pairs = distinct.slice(1).map((hunk, i) => [distinct[i], hunk]);
+    if (pairs.every(([a, b]) => a.to <= b.from) && text.split(/\s+/).every((word) => typed.has(word))) {
+      /* Two insertions at one place have no order. */
+      conflict ||= pairs.some(([a, b]) => a.from === b.to && newLine(a) === newLine(b) && a.text.trim() && b.text.trim());
+      return {from, to, text};
+    }
+    conflict = true;
     return {from, to, text: first + (first && second && !first.endsWith('\n') ? '\n' : '') + second};
   });
   return {text: changed(base, joined), conflict};
@@ -225,6 +239,7 @@ export function makePatch(base, text) {
 export function applyPatch(base, patch) {
   let text = base;
   let at = 0;
+  let context = CONTEXT;
   for (const line of patch.split('\n').filter(Boolean)) {
     const header = /^@@ -[\d,]+ \+(\d+)(,\d+)? @@$/.exec(line);
     if (header) {
@@ -239,6 +254,8 @@ export function applyPatch(base, patch) {
     }
     text = text.slice(0, at) + fresh + text.slice(at + old.length);
     at += fresh.length;
+    context = line[0] === ' ' ? part.length : 0;
   }
-  return text;
+  /* A shorter context means the end of the text. */
+  return context >= CONTEXT || at === text.length ? text : undefined;
 }

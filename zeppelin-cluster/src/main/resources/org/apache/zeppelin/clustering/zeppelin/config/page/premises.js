@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a request relies on, and whether that still holds when its turn comes. Has no clock, socket or DOM. */
+
+import {WHOLE_NOTE, carried, contents, fieldsOf, joinFields} from './fields.js';
+import {equal} from './note.js';
+import {sameLines} from './text.js';
+
+/**
+ * @import {Edits, Request} from './edits.js'
+ * @import {Fields} from './fields.js'
+ * @import {Message, Note} from './note.js'
+ *
+ * @typedef {object} Premise what the page showed when the user made a request
+ * @property {Map<string, {base: Fields, mine: Fields}>} fields before and after the request
+ * @property {Map<string, string>} texts of the paragraphs that it removes or runs together
+ * @property {string[]} order ids of the paragraphs
+ * @property {string} results when the paragraphs that it concerns have last ended
+ * @property {boolean} blind the page did not show the effect of an earlier request of this kind yet
+ * @property {Request[]} cancels the unsaved runs that it cancels
+ */
+
+const PLACES = /^(INSERT|COPY|MOVE)_PARAGRAPH/;
+
+/** The page cannot check what these would destroy or overwrite. */
+const UNCHECKED = /FOLDER|^DEL_NOTE|^EMPTY_TRASH|^RESTORE_ALL|^SET_NOTE_REVISION|_MODE$|^SAVE_INTERPRETER_BINDINGS/;
+
+/** These can be checked only for the open note. */
+const NEED_PREMISE = /^NOTE_RENAME|^NOTE_UPDATE|_ALL_OUTPUT/;
+
+/**
+ * @param {Note} note
+ * @param {Message} message
+ */
+function concerned({paragraphs}, {op, data}) {
+  return paragraphs.filter(({id}) => op.includes('_ALL_') || id === data.id);
+}
+
+/**
+ * @param {Note} note
+ * @param {Message} message
+ */
+function resultsOf(note, message) {
+  return concerned(note, message).flatMap(({dateFinished}) => dateFinished ?? []).sort().join();
+}
+
+/** @param {Message} message */
+function codeOf(message) {
+  return contents(message).map(({id, paragraph, params}) => [id, paragraph, params]);
+}
+
+/**
+ * @param {Message} message not in the queue yet
+ * @param {Edits} edits
+ * @returns {Premise}
+ */
+export function premiseOf(message, edits) {
+  const {op, data} = message;
+  const fields = carried(message, (id) => edits.fields(id));
+  if (op === 'PARAGRAPH_REMOVE') {
+    fields.set(data.id, edits.fields(data.id));
+  }
+  const relied = ['PARAGRAPH_REMOVE', 'RUN_ALL_PARAGRAPHS'].includes(op) ? [...fields.keys()].filter(Boolean) : [];
+  const unanswered = edits.requests.filter(({state, refusal}) => state !== 'done' && refusal === undefined)
+    .map((each) => each.message);
+  const previous = unanswered.filter((each) => each.op === op && each.data?.id === data.id).at(-1);
+  return {
+    fields: new Map([...fields].map(([id, mine]) => [id, {base: edits.fields(id), mine}])),
+    texts: new Map(relied.map((id) => [id, edits.wanted(id)])),
+    order: edits.note.paragraphs.map(({id}) => id),
+    results: resultsOf(edits.note, message),
+    blind: PLACES.test(op)
+      ? unanswered.some((each) => PLACES.test(each.op) || each.op === 'PARAGRAPH_REMOVE')
+      : op.startsWith('RUN_') && previous !== undefined && equal(codeOf(previous), codeOf(message)),
+    cancels: edits.requests.filter((each) => op.startsWith('CANCEL_') && each.message.op.startsWith('RUN_')
+      && (op.includes('_ALL_') || each.premise?.fields.has(data.id))),
+  };
+}
+
+/**
+ * Why a request cannot wait for the end of an interruption.
+ * @param {Request} request
+ * @returns {string | undefined} empty if the user need not know
+ */
+export function cannotWait({message: {op}, premise, since}) {
+  if (UNCHECKED.test(op) || (NEED_PREMISE.test(op) && !premise)) {
+    return 'The connection was interrupted. Try again when it is back';
+  }
+  if (premise?.blind && PLACES.test(op) && since !== undefined) {
+    return 'The connection was interrupted, and the page did not show your previous change of the paragraphs yet';
+  }
+  return premise?.blind && op.startsWith('RUN_') ? '' : undefined;
+}
+
+/**
+ * The present index of the place that a message means: behind the same paragraph.
+ * @param {Request} request
+ * @param {Note} note
+ */
+export function placeOf({message: {data}, premise, since}, note) {
+  const present = note.paragraphs.map(({id}) => id).filter((id) => id !== data.id);
+  if (!premise || (premise.blind && since !== undefined)) {
+    return Math.min(data.index, present.length);
+  }
+  const above = premise.order.filter((id) => id !== data.id).slice(0, data.index).filter((id) => present.includes(id));
+  return present.indexOf(above.at(-1) ?? '') + 1;
+}
+
+/**
+ * Whether the paragraphs around a place, and the one that moves there, still follow each other.
+ * @param {string[]} order
+ * @param {{id?: string, index: number}} data
+ * @param {Note} note
+ */
+function samePlace(order, {id, index}, note) {
+  const from = id ? order.indexOf(id) : index - 1;
+  const around = order.slice(Math.max(0, Math.min(from, index)), Math.max(from, index) + 1);
+  const present = note.paragraphs.map((each) => each.id).filter((each) => order.includes(each));
+  return around.length === 0 || `,${present},`.includes(`,${around},`);
+}
+
+/**
+ * Why a request must not be applied to the present note.
+ * @param {Request} request
+ * @param {Note} note
+ * @returns {string | undefined} empty if the user need not know
+ */
+export function objection({message, premise, edit, late, since}, note) {
+  const {op, data} = message;
+  if (!premise || since === undefined) {
+    return undefined;
+  }
+  const otherText = [...premise.texts].some(([id, text]) =>
+    !note.paragraphs.some((each) => each.id === id && sameLines(each.text, text)));
+  const joined = (/** @type {string} */ id) => {
+    const {base, mine} = premise.fields.get(id) ?? {};
+    return joinFields(base, mine, fieldsOf(note, id));
+  };
+  const otherTitle = (/** @type {string} */ id) => !equal(joined(id).title, premise.fields.get(id)?.mine.title);
+  const otherValues = late && [...premise.fields].some(([id, {mine}]) =>
+    Object.entries(mine.params).some(([name, value]) => !equal(joined(id).params[name] ?? value, value)));
+  if (op.startsWith('RUN_') && (otherText || otherValues || (edit && !sameLines(edit.after, data.paragraph)))) {
+    return `Somebody else has changed ${otherValues ? 'a form value' : 'the code'} meanwhile`;
+  }
+  if (op === 'PARAGRAPH_REMOVE' && (otherText || otherValues || otherTitle(data.id))) {
+    return 'Somebody else has changed the paragraph meanwhile';
+  }
+  if (op === 'PARAGRAPH_REMOVE' && late && note.paragraphs.length === 1) {
+    return 'The note has no other paragraph';
+  }
+  if (op === 'NOTE_RENAME' && otherTitle(WHOLE_NOTE)) {
+    return 'Somebody else has renamed the note meanwhile';
+  }
+  if (PLACES.test(op) && late && !samePlace(premise.order, data, note)) {
+    return 'Somebody else has moved or removed a paragraph at that place meanwhile';
+  }
+  if (premise.cancels.length > 0 && premise.cancels.every(({withdrawn}) => withdrawn)
+      && !concerned(note, message).some(({status}) => ['PENDING', 'RUNNING'].includes(status))) {
+    return '';
+  }
+  const otherResult = late && /^CANCEL_PARAGRAPH|_OUTPUT$/.test(op) && premise.results !== resultsOf(note, message);
+  return otherResult ? 'A run has ended meanwhile' : undefined;
+}
