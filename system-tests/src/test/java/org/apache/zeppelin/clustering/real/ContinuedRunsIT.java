@@ -481,7 +481,7 @@ public class ContinuedRunsIT {
     ways.pass("4");
 
     ways.assertComplete();
-    queued.assertReported();
+    queued.assertContinued();
     brief.assertComplete();
     assertEquals(
         List.of("other position=1 outcome=RUNNING arrival=ARRIVED"),
@@ -540,30 +540,34 @@ public class ContinuedRunsIT {
       for (String id : List.of(note, ann.note(3, "only-waiting"))) {
         String paragraph = ann.paragraph(3, id, "%single echo late");
         ann.start(3, id, paragraph);
-        // Saves the note now, not a second later.
-        ann.paragraph(3, id, "");
+
         waiting.add(List.of(id, paragraph));
       }
     }
 
-    void assertReported() throws Exception {
+    void assertContinued() throws Exception {
       for (List<String> ids : waiting) {
-        String line = "Waiting paragraph not run paragraph=" + ids.get(1);
+        String line = "Continue job paragraph=" + ids.get(1);
         cluster.await(
-            "the report in a note that nobody has opened",
+            "the job of a note that nobody has opened",
             () -> cluster.log(1) + cluster.log(2),
             log -> log.contains(line));
-        JsonObject shown = ann.paragraphOf(1, ids.get(0), ids.get(1));
-        assertTrue(shown.toString(), has(shown, "status", "ABORT"));
-        assertTrue(shown.toString(), shown.toString().contains("paragraph waited was lost"));
       }
       Files.writeString(end, "");
+      assertFinishes(note, running, "done");
+      for (List<String> ids : waiting) {
+        assertFinishes(ids.get(0), ids.get(1), "late");
+      }
+    }
+
+    private void assertFinishes(String id, String paragraph, String output) throws Exception {
       JsonObject ended =
           cluster.await(
-              "the end of the running paragraph",
-              () -> ann.paragraphOf(1, note, running),
+              "the end of the paragraph",
+              () -> ann.paragraphOf(1, id, paragraph),
               p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
       assertTrue(ended.toString(), has(ended, "status", "FINISHED"));
+      assertTrue(ended.toString(), ended.get("results").toString().contains(output));
     }
   }
 

@@ -141,31 +141,15 @@ public class ShortParagraphsIT {
 
   /** Sends a new text as the script of a page does, and waits until it is saved. */
   private void change(Browser page, String op, String id, String start) throws Exception {
-    transmit(page, op, id, start + number, nextRun(page));
+    transmit(page, op, id, start + number);
   }
 
-  /** What the script adds to each transmission of its next run. */
-  private String nextRun(Browser page) {
-    return (number + 1)
-        + ":"
-        + page.heard("CLUSTER_RECEIPT").stream()
-            .filter(each -> each.get("outcome").getAsString().equals("witness"))
-            .map(each -> each.get("text").getAsString())
-            .reduce("", (earlier, later) -> later);
-  }
-
-  private void transmit(Browser page, String op, String id, String text, String run)
-      throws Exception {
-    send(page, op, id, text, run);
-    awaitReceipt(page, "saved");
-  }
-
-  private void send(Browser page, String op, String id, String text, String run) throws Exception {
+  private void transmit(Browser page, String op, String id, String text) throws Exception {
     page.say(
         op,
         json(Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of())),
-        "change " + name + " " + round + " " + ++number,
-        run);
+        "change " + name + " " + round + " " + ++number);
+    awaitReceipt(page, "saved");
   }
 
   private Browser open(String note) throws Exception {
@@ -177,10 +161,10 @@ public class ShortParagraphsIT {
   }
 
   /** Returns the results of the note's first paragraph. */
-  private String run(Browser page, String note, String code, String run) throws Exception {
+  private String run(Browser page, String note, String code) throws Exception {
     String id = cluster.paragraphIds(1, note).get(0);
     int seen = page.statuses(id).size();
-    transmit(page, "RUN_PARAGRAPH", id, code, run);
+    transmit(page, "RUN_PARAGRAPH", id, code);
     cluster.await(
         "the end of the run",
         () -> page.statuses(id),
@@ -201,7 +185,7 @@ public class ShortParagraphsIT {
   }
 
   @Test
-  public void aPageWaitsForOneCommit() throws Exception {
+  public void aPageWaitsForOneCommitAndForTwoWithCode() throws Exception {
     String note = cluster.note(1, "commits", "%md first", "%md last");
     String id = cluster.paragraphIds(1, note).get(0);
     try (Browser page = open(note)) {
@@ -209,83 +193,21 @@ public class ShortParagraphsIT {
       assertEquals(1, commitsOfRun(page, id, () -> page.run(id, "%md no receipt")));
       assertEquals(1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%md ")));
       assertEquals(
-          1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo ")));
-      long alone =
-          commitsOfRun(page, id, () -> transmit(page, "RUN_PARAGRAPH", id, "%sample echo x", "1:"));
-      assertTrue("code without a witness has begun before its commit", alone >= 2);
+          2, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo ")));
+      assertEquals(2, commitsOfRun(page, id, () -> page.run(id, "%sample echo no receipt")));
     }
   }
 
   @Test
-  public void aRunBeforeItsCommitHasTheLatestCredentials() throws Exception {
+  public void aJobHasTheLatestCredentials() throws Exception {
     String note = cluster.note(1, "secrets", "%md first", "%md last");
     try (Browser page = open(note)) {
       for (String user : List.of("ann", "bob", "eve")) {
         cluster.put(
             1, "/credential", Map.of("entity", "db", "username", user, "password", "secret"));
-        String result = run(page, note, "%sample credential db", nextRun(page));
+        String result = run(page, note, "%sample credential db");
         assertTrue(result, result.contains("\"data\":\"" + user));
       }
-    }
-  }
-
-  /** The page acts as if the note had lost the run together with its owner. */
-  @Test
-  public void aRepeatedRunIsExecutedByNoProcessAgain() throws Exception {
-    Path runs = FOLDER.getRoot().toPath().resolve("runs");
-    String code = "%sample append " + runs + " ran";
-    String note = cluster.note(1, "repeated", "%md first", "%md last");
-    String executed;
-    String lost;
-    String result;
-    try (Browser page = open(note)) {
-      run(page, note, "%sample echo names the witness", nextRun(page));
-      executed = nextRun(page);
-      result = run(page, note, code, executed);
-      lost = nextRun(page);
-      number++;
-    }
-    try (Browser page = open(note)) {
-      assertEquals(result, run(page, note, code, executed));
-      assertEquals(1, Files.readAllLines(runs).size());
-      run(page, note, code, lost);
-      assertEquals(2, Files.readAllLines(runs).size());
-
-      cluster.put(1, "/interpreter/setting/restart/sample", Map.of());
-      String doubt = run(page, note, code, lost);
-      assertTrue(doubt, doubt.contains("It may have run"));
-      assertEquals(2, Files.readAllLines(runs).size());
-      run(page, note, code, nextRun(page));
-      assertEquals(3, Files.readAllLines(runs).size());
-    }
-  }
-
-  @Test
-  public void aRepeatedRunBehindAnotherOneIsRefused() throws Exception {
-    Path runs = FOLDER.getRoot().toPath().resolve("overtaken");
-    Path end = FOLDER.getRoot().toPath().resolve("other-end");
-    String code = "%sample append " + runs + " ran";
-    String note = cluster.note(1, "overtaken", "%md first", "%md last");
-    String id = cluster.paragraphIds(1, note).get(0);
-    try (Browser page = open(note)) {
-      run(page, note, "%sample echo names the witness", nextRun(page));
-      String executed = nextRun(page);
-      run(page, note, code, executed);
-      try (Browser other = Browser.open(cluster, 1, note)) {
-        other.run(id, "%sample wait " + end);
-        other.awaitStatus(id, "RUNNING");
-        try {
-          send(page, "RUN_PARAGRAPH", id, code, executed);
-          awaitReceipt(page, "refused");
-        } finally {
-          Files.writeString(end, "");
-        }
-        other.awaitStatus(id, "FINISHED");
-      }
-      assertEquals(
-          "%sample wait " + end, cluster.paragraphOf(1, note, id).get("text").getAsString());
-      cluster.run(1, "%sample echo follows all queued runs").success();
-      assertEquals(1, Files.readAllLines(runs).size());
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -58,7 +60,7 @@ public interface ClusterRuns {
   /**
    * Called before Zeppelin aborts a paragraph.
    *
-   * @return true if the module has cancelled the run of the whole note instead
+   * @return true if Zeppelin must do nothing
    */
   boolean aborts(Paragraph paragraph);
 
@@ -66,25 +68,36 @@ public interface ClusterRuns {
   boolean isSilent(Paragraph paragraph);
 
   /**
-   * Called before a paragraph is put into the queue of its interpreter. Blocks briefly while the
-   * idle process of this interpreter is about to be stopped.
+   * Called when a user's request to run a paragraph begins.
    *
-   * @param interpreterGroupId of a client session; null for any other run
-   * @return must be run afterwards; null if the paragraph must not be queued
+   * @param session the interpreter group of a client session; null for any other request
+   * @return must be run at its end
    */
-  Runnable submits(Paragraph paragraph, String interpreterGroupId);
+  Runnable requests(
+      String paragraphId,
+      String text,
+      Map<String, Object> values,
+      String session,
+      AuthenticationInfo user);
 
-  /** Called when the calling thread starts to run the paragraph. */
-  void begins(Paragraph paragraph);
+  /** Called before a REST call that returns a paragraph's result. Close the result afterwards. */
+  Closeable answers();
+
+  /** Replaces {@code Paragraph.execute}. */
+  boolean execute(Paragraph paragraph, String session, boolean blocking);
+
+  /** True for the copy of a paragraph on which {@link #run} calls Zeppelin's own code. */
+  boolean isStarted(Paragraph paragraph);
+
+  /** Replaces {@code Paragraph.jobRun}. */
+  InterpreterResult run(Paragraph paragraph) throws Throwable;
 
   /**
-   * Called when the calling thread has finished the paragraph. Blocks while a process is being
-   * stopped that has not received the run.
+   * Called before a paragraph gets a final status.
    *
-   * @param result null when the run failed with an error of the JVM
-   * @return true to run the paragraph again, in the next process
+   * @return must be run afterwards; null if the status must not be set
    */
-  boolean ends(InterpreterResult result);
+  Runnable completes(Paragraph paragraph, Job.Status status);
 
   /**
    * Called before a paragraph is sent to the interpreter.
@@ -161,10 +174,4 @@ public interface ClusterRuns {
 
   /** True while the calling thread reads a note in order to continue its running paragraphs. */
   boolean keepsRunning();
-
-  /**
-   * Returns the interpreter group of the run that the calling thread continues, if a client session
-   * started that run; null otherwise.
-   */
-  String groupOfRun();
 }

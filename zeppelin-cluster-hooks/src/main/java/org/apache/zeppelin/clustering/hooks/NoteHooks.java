@@ -20,10 +20,20 @@ final class NoteHooks {
 
   private static void notes(List<Hook> hooks) {
     hooks.add(
-        Hook.forPurpose("go on with a run of a client's session in its process")
+        Hook.forPurpose("save a job before it begins")
+            .in("service.NotebookService")
+            .method("runParagraph")
+            .advice("NotebookHooks$Request"));
+    hooks.add(
+        Hook.forPurpose("answer a blocking run with the result of its own job")
+            .in("rest.NotebookRestApi")
+            .method("runParagraphSynchronously")
+            .advice("NotebookHooks$Answer"));
+    hooks.add(
+        Hook.forPurpose("end a job in the save of its result")
             .in("notebook.Paragraph")
-            .method("getBindedInterpreter", new String[0])
-            .advice("NotebookHooks$Group"));
+            .method("setStatus", "org.apache.zeppelin.scheduler.Job$Status")
+            .advice("NotebookHooks$Status"));
     hooks.add(
         Hook.forPurpose("know what ran and waited in a note whose owner was lost")
             .in("notebook.Note")
@@ -47,7 +57,7 @@ final class NoteHooks {
             .method("completion", STRING, STRING, "int", SUBJECT)
             .advice("NotebookHooks$Complete"));
     hooks.add(
-        Hook.forPurpose("submit no paragraph to an idle process that is about to be stopped")
+        Hook.forPurpose("queue the jobs of a note in their order")
             .in("notebook.Paragraph")
             .method("execute", STRING, "boolean")
             .advice("NotebookHooks$Submit"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -161,19 +163,45 @@ final class NotebookHooks {
   static final class Run {
     private Run() {}
 
-    @Advice.OnMethodEnter
-    static void enter(@Advice.This Paragraph paragraph) {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static ClusterRuns enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        cluster.runs().begins(paragraph);
-      }
+      return cluster == null || cluster.runs().isStarted(paragraph) ? null : cluster.runs();
     }
 
-    /** Returns true to run the method again, without {@link #enter}. */
-    @Advice.OnMethodExit(onThrowable = Throwable.class, repeatOn = Advice.OnNonDefaultValue.class)
-    static boolean exit(@Advice.Return InterpreterResult result) {
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter ClusterRuns runs,
+        @Advice.This Paragraph paragraph,
+        @Advice.Return(readOnly = false) InterpreterResult result)
+        throws Throwable {
+      if (runs != null) {
+        result = runs.run(paragraph);
+      }
+    }
+  }
+
+  static final class Status {
+    private Status() {}
+
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.This Paragraph paragraph,
+        @Advice.Argument(0) Job.Status status,
+        @Advice.Local("after") Runnable after) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.runs().ends(result);
+      if (cluster == null || status == null || !status.isCompleted()) {
+        return false;
+      }
+      after = cluster.runs().completes(paragraph, status);
+      return after == null;
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Local("after") Runnable after) {
+      if (after != null) {
+        after.run();
+      }
     }
   }
 
@@ -188,25 +216,64 @@ final class NotebookHooks {
     }
   }
 
+  static final class Request {
+    private Request() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter(
+        @Advice.Argument(1) String paragraphId,
+        @Advice.Argument(3) String text,
+        @Advice.Argument(4) Map<String, Object> values,
+        @Advice.Argument(6) String session,
+        @Advice.Argument(9) ServiceContext context) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null
+          ? null
+          : cluster.runs().requests(paragraphId, text, values, session, context.getAutheInfo());
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Runnable end) {
+      if (end != null) {
+        end.run();
+      }
+    }
+  }
+
+  static final class Answer {
+    private Answer() {}
+
+    @Advice.OnMethodEnter
+    static Closeable enter() {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().answers();
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Closeable end) throws IOException {
+      if (end != null) {
+        end.close();
+      }
+    }
+  }
+
   static final class Submit {
     private Submit() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.This Paragraph paragraph,
-        @Advice.Argument(0) String group,
-        @Advice.Local("submitted") Runnable submitted) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        submitted = cluster.runs().submits(paragraph, group);
-      }
-      return cluster != null && submitted == null;
+    static Cluster enter() {
+      return ClusterHooks.cluster();
     }
 
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Local("submitted") Runnable submitted) {
-      if (submitted != null) {
-        submitted.run();
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter Cluster cluster,
+        @Advice.This Paragraph paragraph,
+        @Advice.Argument(0) String session,
+        @Advice.Argument(1) boolean blocking,
+        @Advice.Return(readOnly = false) boolean success) {
+      if (cluster != null) {
+        success = cluster.runs().execute(paragraph, session, blocking);
       }
     }
   }
@@ -270,21 +337,6 @@ final class NotebookHooks {
           && indices.isEmpty()
           && paragraphIds.isEmpty()
           && cluster.runs().runCalled(noteId, caller);
-    }
-  }
-
-  /** Sets the interpreter group of a run that this server continues. */
-  static final class Group {
-    private Group() {}
-
-    /** Zeppelin does not store the interpreter group that ran a paragraph. */
-    @Advice.OnMethodEnter
-    static void enter(
-        @Advice.FieldValue(value = "interpreterGroupId", readOnly = false) String group) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (group == null && cluster != null) {
-        group = cluster.runs().groupOfRun();
-      }
     }
   }
 

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -407,12 +408,25 @@ public final class Supervisor {
                 && life.ref().getInterpreterGroupId().equals(claim.getInterpreterGroupId()));
   }
 
-  /** Stops all processes, also without a majority, and waits for all stops. */
+  private boolean isOfAnotherMachine(Entry entry) {
+    String launcher = entry.getValue().getProcess().getLauncher();
+    return launcher != null
+        && !Machine.same(Membership.host(launcher), Membership.host(servers.id()));
+  }
+
+  /**
+   * Stops the processes, also without a majority, and waits for all stops. Those of other servers'
+   * machines get another manager instead.
+   */
   void stopAll() {
     synchronized (this) {
       shuttingDown = true;
     }
-    refs(life -> true).forEach(ref -> beginStop(ref, StopCause.SHUTDOWN, servers.id()));
+    boolean last =
+        metadata.local().list(Keys.SERVER_PREFIX).stream()
+            .allMatch(entry -> entry.getValue().getServer().getId().equals(servers.id()));
+    refs(life -> last || !isOfAnotherMachine(life.entry()))
+        .forEach(ref -> beginStop(ref, StopCause.SHUTDOWN, servers.id()));
     awaitStops(life -> life.phase() == Phase.STOPPING);
   }
 

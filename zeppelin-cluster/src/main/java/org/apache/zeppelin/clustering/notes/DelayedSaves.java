@@ -108,19 +108,17 @@ public final class DelayedSaves implements AutoCloseable {
   /**
    * Saves the note in a moment, unless another save does so earlier. Does not block.
    *
-   * @param author as for {@link #changed(String, Consumer)}
    * @return empty if the caller must save the note, because its last save has failed. Otherwise,
    *     this completes when the note is saved or the author has been told that it is not; with
    *     false if this server has lost the note
    */
   @SuppressWarnings("FutureReturnValueIgnored") // A failed save is reported and repeated.
-  synchronized Optional<CompletableFuture<Boolean>> postpone(
-      String noteId, Optional<Consumer<String>> author) {
+  synchronized Optional<CompletableFuture<Boolean>> postpone(String noteId) {
     Unsaved earlier = unsaved.get(noteId);
     if (timer.isShutdown() || (earlier != null && earlier.pauseTicks > 0)) {
       return Optional.empty();
     }
-    author.ifPresentOrElse(present -> changed(noteId, present), () -> changed(noteId));
+    changed(noteId);
     Unsaved note = unsaved.get(noteId);
     if (earlier == null) {
       // The next tick can be at once.

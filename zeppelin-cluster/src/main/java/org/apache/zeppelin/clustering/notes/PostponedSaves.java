@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.notes;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * Lets two saves that follow each other closely become one: the text of a paragraph is saved with
@@ -16,7 +15,7 @@ public final class PostponedSaves {
 
   private final DelayedSaves delayed;
   private final Pages pages;
-  private final ThreadLocal<Permit> permits = new ThreadLocal<>();
+  private final ThreadLocal<String> permits = new ThreadLocal<>();
 
   /** The pages that show notes. */
   @FunctionalInterface
@@ -29,16 +28,6 @@ public final class PostponedSaves {
     void hold(String noteId, CompletableFuture<Boolean> until);
   }
 
-  private static final class Permit {
-    private final String noteId;
-    private final Optional<Consumer<String>> author;
-
-    private Permit(String noteId, Optional<Consumer<String>> author) {
-      this.noteId = noteId;
-      this.author = author;
-    }
-  }
-
   public PostponedSaves(DelayedSaves delayed, Pages pages) {
     this.delayed = delayed;
     this.pages = pages;
@@ -47,16 +36,9 @@ public final class PostponedSaves {
   /**
    * Allows the next save to be postponed, if it is one of this note. Nothing but messages to pages
    * may depend on that save.
-   *
-   * @param author gets a sentence if the note cannot be saved later
    */
-  public void allow(String noteId, Consumer<String> author) {
-    permits.set(new Permit(noteId, Optional.of(author)));
-  }
-
-  /** For a save that has no author to inform. */
   public void allow(String noteId) {
-    permits.set(new Permit(noteId, Optional.empty()));
+    permits.set(noteId);
   }
 
   /** Takes back {@link #allow}. */
@@ -66,18 +48,14 @@ public final class PostponedSaves {
 
   /** Returns true if the caller must not write the note, because that is done later. */
   public boolean postpones(String noteId) {
-    Permit permit = permits.get();
+    String permit = permits.get();
     permits.remove();
-    return permit != null && permit.noteId.equals(noteId) && postpone(noteId, permit.author);
+    return noteId.equals(permit) && postpone(noteId);
   }
 
   /** Like {@link #postpones}, for a save that needs no {@link #allow}. */
   public boolean postpone(String noteId) {
-    return postpone(noteId, Optional.empty());
-  }
-
-  private boolean postpone(String noteId, Optional<Consumer<String>> author) {
-    Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId, author);
+    Optional<CompletableFuture<Boolean>> end = delayed.postpone(noteId);
     end.ifPresent(until -> pages.hold(noteId, until));
     return end.isPresent();
   }

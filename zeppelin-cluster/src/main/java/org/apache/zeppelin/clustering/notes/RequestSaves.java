@@ -108,6 +108,15 @@ public final class RequestSaves {
     requests.get().paragraphId = paragraphId;
   }
 
+  /** Declares that the result of {@link #runsParagraph} is saved, and was the last change. */
+  public void resultSaved() {
+    Request request = requests.get();
+    if (request != null) {
+      request.paragraphId = null;
+      request.endsWithSave = true;
+    }
+  }
+
   /** The paragraph of {@link #runsParagraph}, until the first save of its note begins. */
   public Optional<String> paragraphToRun(String noteId) {
     return Optional.ofNullable(requests.get())

@@ -486,6 +486,11 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     return drives(noteId) || entries.present(noteId).isPresent();
   }
 
+  /** The id of the note's run that has not ended. */
+  public Optional<String> presentId(String noteId) {
+    return entries.present(noteId).map(entry -> RunEntries.state(entry).run.id());
+  }
+
   /** True if the run of the note may have sent this paragraph, and recovers it itself. */
   public boolean recovers(String noteId, String paragraphId) {
     return entries

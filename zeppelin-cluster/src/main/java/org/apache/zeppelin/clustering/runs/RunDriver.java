@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every change of the run is a compare-and-set, and the position is committed before a paragraph
  * is sent. A later driver changes the entry first, so an earlier one can send no further paragraph.
  * No driver sends a paragraph that the entry names as sent, unless its process has not received it
- * and refuses it from the earlier driver.
+ * and refuses it from the earlier driver, or accepts its id only once.
  *
  * <p>One thread calls {@link #drive}. The thread of the paragraph calls {@link #sends} meanwhile.
  */
@@ -172,7 +173,10 @@ final class RunDriver implements RunControl {
         return false;
       }
     }
-    Optional<String> ran = plan.ranMeanwhile(position, local::state);
+    Optional<String> ran =
+        metadata.local().format().number() < Format.JOBS
+            ? plan.ranMeanwhile(position, local::state)
+            : Optional.empty();
     if (ran.isPresent()) {
       String error =
           "The run was not continued after its server was lost or drained, because paragraph "

@@ -42,6 +42,7 @@ import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
@@ -95,6 +96,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final IdleNotices idleNotices;
   private final ParagraphNotices paragraphNotices;
   private final MessageRouter messages;
+  private final Jobs paragraphJobs;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
   private final ZeppelinNotes localNotes;
@@ -127,6 +129,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.notebook = notebook;
     this.notices = gateways.notices;
     this.rest = gateways.rest;
+    this.paragraphJobs = gateways.runs.jobs();
     ClusterSettings settings = services.settings();
     LoginGateway logins = gateways.logins;
     this.interpreters =
@@ -173,6 +176,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             this);
     this.recovery =
         new Recovery(
+            paragraphJobs,
+            services.storage().isPresent(),
             interpreters.cluster(),
             notebook,
             zeppelin,
@@ -185,7 +190,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
               followSchedule(noteId);
               return search().claimed(noteId);
             },
-            noteRuns.coordinator());
+            noteRuns.coordinator(),
+            noteRuns::startPromised);
     this.localNotes =
         new ZeppelinNotes(
             known,
@@ -270,7 +276,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             new MessageGate(gateways.rights, services.metadata(), known, zeppelin),
             subscriptions,
             saves,
-            postponedSaves,
             pageLinks,
             pageTurns,
             gateways.audit.messages(),
@@ -470,7 +475,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
    * The interpreter settings have a reference to Zeppelin's websocket server, because it also
    * listens to processes.
    */
-  private Optional<NotebookServer> notebookServer() {
+  Optional<NotebookServer> notebookServer() {
     return Optional.ofNullable(interpreters.output())
         .filter(NotebookServer.class::isInstance)
         .map(NotebookServer.class::cast);
@@ -546,8 +551,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return delayedSaves;
   }
 
-  @Override
-  public RequestSaves saves() {
+  RequestSaves saves() {
     return saves;
   }
 
@@ -567,6 +571,21 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   @Override
   public Recovery recovery() {
     return recovery;
+  }
+
+  @Override
+  public Jobs paragraphJobs() {
+    return paragraphJobs;
+  }
+
+  @Override
+  public void accepted() {
+    pageTurns.executed();
+    pageTurns.end();
+  }
+
+  String clusterId() {
+    return services.clusterId();
   }
 
   ZeppelinRuns noteRuns() {

@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
@@ -116,7 +117,7 @@ final class Gateways implements AutoCloseable {
                     .filter(member -> member.openNotes().owners().keeps(noteId))
                     .map(member -> member.interpreters().output())
                     .orElse(null));
-    this.runs = new ParagraphRuns(paragraph, kept, joined::await);
+    this.runs = new ParagraphRuns(paragraph, kept, joined::await, Jobs::new);
     this.processes =
         new ProcessGateway(
             serverId,

@@ -9,28 +9,20 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
-import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.Requester;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
@@ -99,12 +91,17 @@ final class NoteGateway implements ClusterNotes {
     }
     OwnerAction publish = member.cron().saveBegins(note);
     Runnable settle = member.delayedSaves().saveBegins(noteId);
+    // Before the receipt, which lets other threads save the note.
+    Optional<JobRecord> job = member.paragraphJobs().record(note);
+    Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
     Runnable recorded = member.pageTurns().saveBegins(note);
-    Optional<String> toRun = member.saves().paragraphToRun(noteId);
+    boolean repeatable =
+        job.filter(added -> added.kind() == JobRecord.Kind.DISPLAY).isPresent()
+            && member.saves().paragraphToRun(noteId).isPresent();
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
     BooleanSupplier postpones =
         () -> {
-          boolean later = postpones(member, note, subject, toRun.map(note::getParagraph));
+          boolean later = postpones(member.postponedSaves(), note, repeatable);
           if (later) {
             recorded.run();
             member.saves().savePostponed();
@@ -115,50 +112,18 @@ final class NoteGateway implements ClusterNotes {
     member.saves().saveSucceeded(noteId);
     if (written) {
       recorded.run();
+      jobsSaved.ifPresent(Runnable::run);
       settle.run();
       member.localNotes().users().written(note);
       publish.run();
     }
   }
 
-  /** A page repeats a run that the saved note does not record, so that must do no harm. */
-  private static boolean postpones(
-      ClusterMember member, Note note, AuthenticationInfo user, Optional<Paragraph> toRun) {
-    PostponedSaves saves = member.postponedSaves();
+  /** A page repeats a job that the saved note does not record, so that must do no harm. */
+  private static boolean postpones(PostponedSaves saves, Note note, boolean repeatable) {
     // Zeppelin sends a personalised paragraph also to the other pages of its user.
     return !note.isPersonalizedMode()
-        && (saves.postpones(note.getId())
-            || (toRun
-                    .filter(run -> DisplayOnly.is(run) || hasWitness(member, run, user))
-                    .isPresent()
-                && saves.postpone(note.getId())));
-  }
-
-  private static boolean hasWitness(ClusterMember member, Paragraph code, AuthenticationInfo user) {
-    Optional<PageRun> run = member.pageTurns().runsCode();
-    if (run.isEmpty()) {
-      return false;
-    }
-    Metadata metadata = member.metadata();
-    String group = ZeppelinIdle.groupOf(code, null);
-    if (group == null
-        || metadata
-            .local()
-            .get(ProcessCommands.key(group))
-            .filter(process -> run.get().hasWitness(new ProcessRef(group, process.getEpoch())))
-            .isEmpty()) {
-      return false;
-    }
-    try {
-      // The run needs this read anyway. Without a majority, the page keeps the run for later.
-      run.get()
-          .beginsUnsaved(
-              EntryCommands.version(Blocking.await(metadata.get(Keys.credential(user.getUser())))));
-      return true;
-    } catch (MetadataException e) {
-      // The save reports the failure.
-      return false;
-    }
+        && (saves.postpones(note.getId()) || (repeatable && saves.postpone(note.getId())));
   }
 
   @Override
@@ -184,13 +149,14 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public String serialized(Note note, String json) {
     boolean stores = saving.isSet() || PersonalCopies.inTransfer();
-    return stores ? PersonalCopies.storedText(note).orElse(json) : json;
+    return stores ? StoredJobs.storedText(note).orElse(json) : json;
   }
 
   @Override
   public void parsed(Note note, String json) {
     if (reading.isSet()) {
       PersonalCopies.restore(note, json);
+      StoredJobs.restore(note, json);
       // Zeppelin's parser removes this key, but a client can wait until it is false.
       if (json.contains("\"isRunning\":")) {
         note.getInfo().put("isRunning", false);

@@ -3,21 +3,23 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
@@ -25,10 +27,11 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
+import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
-import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -45,6 +48,7 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -57,30 +61,34 @@ import org.slf4j.LoggerFactory;
 final class ParagraphRuns implements ClusterRuns {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphRuns.class);
-  private static final String NOT_RUN =
-      "the paragraph was not run. Reload the page, then run the paragraph again";
 
   private final CurrentParagraph paragraph;
   private final ParagraphSends sends;
+  private final Jobs jobs;
   private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
 
   /**
    * @param member waits until this server has joined the cluster
    */
-  ParagraphRuns(CurrentParagraph paragraph, ThreadFlag kept, Supplier<ClusterMember> member) {
+  ParagraphRuns(
+      CurrentParagraph paragraph,
+      ThreadFlag kept,
+      Supplier<ClusterMember> member,
+      Function<JobServer, Jobs> newJobs) {
     this.paragraph = paragraph;
     this.sends =
         new ParagraphSends(
             paragraph,
-            (process, client) ->
-                member
-                    .get()
-                    .processCalls()
-                    .refusesRepeats(process, client, paragraph.pageRun().isPresent()),
-            this::requireOwner);
+            client -> member.get().processCalls().refusesRepeats(client),
+            this::requireAllowed);
+    this.jobs = newJobs.apply(new MemberJobs(member, sends));
     this.kept = kept;
     this.member = member;
+  }
+
+  Jobs jobs() {
+    return jobs;
   }
 
   @Override
@@ -115,8 +123,23 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean aborts(Paragraph aborted) {
+    Note note = aborted.getNote();
+    RequestSaves requests = member.get().saves();
     try {
-      return member.get().noteRuns().cancelsInstead(aborted);
+      if (note != null && !note.isRemoved() && requests.controlsRun(note.getId())) {
+        // Zeppelin aborts the shared paragraph also in personalised mode.
+        Paragraph own =
+            aborted.getUserParagraphMap().get(requests.requester().orElseThrow().user());
+        if (own != null && !Jobs.recordsOf(own).isEmpty()) {
+          own.abort();
+          return true;
+        }
+        jobs.cancel(aborted);
+        if (member.get().noteRuns().cancelsInstead(aborted)) {
+          return true;
+        }
+      }
+      return jobs.aborts(aborted);
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -124,81 +147,95 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean isSilent(Paragraph asking) {
-    return Optional.ofNullable(ZeppelinIdle.groupOf(asking, null))
+    return Optional.ofNullable(ZeppelinIdle.groupOf(asking))
         .flatMap(member.get().interpreters().cluster().processes()::running)
         .filter(ProcessEntry::isSilent)
         .isPresent();
   }
 
   @Override
-  public Runnable submits(Paragraph submitted, String interpreterGroupId) {
-    Runnable leave = enterGate(submitted, interpreterGroupId);
-    Optional<Runnable> queued = member.get().pageTurns().submits(submitted);
-    if (queued.isEmpty()) {
-      leave.run();
-      return null;
-    }
-    return () -> {
-      queued.get().run();
-      leave.run();
-    };
-  }
-
-  private Runnable enterGate(Paragraph submitted, String interpreterGroupId) {
-    if (interpreterGroupId == null) {
-      member.get().interpreters().replacement().before(submitted);
-    }
-    String group = ZeppelinIdle.groupOf(submitted, interpreterGroupId);
-    if (group == null) {
-      return () -> {};
-    }
-    RunGate gate = member.get().interpreters().idle().gate();
-    gate.enter(group);
-    return () -> gate.leave(group);
+  public Runnable requests(
+      String paragraphId,
+      String text,
+      Map<String, Object> values,
+      String session,
+      AuthenticationInfo user) {
+    return jobs.requests(paragraphId, text, values, session, user);
   }
 
   @Override
-  public void begins(Paragraph running) {
-    paragraph.begin(running);
-    member.get().pageTurns().takeRun(running).ifPresent(paragraph::startedBy);
+  public Closeable answers() {
+    return jobs.answers(() -> member.get().saves().resultSaved());
+  }
+
+  @Override
+  public boolean execute(Paragraph shown, String session, boolean blocking) {
+    return jobs.execute(shown, session, blocking);
+  }
+
+  @Override
+  public boolean isStarted(Paragraph asking) {
+    return Jobs.isStarted(asking);
+  }
+
+  @Override
+  public InterpreterResult run(Paragraph shown) throws Throwable {
+    Optional<ParagraphJob> job = jobs.begin(shown);
+    if (job.isEmpty()) {
+      return new InterpreterResult(
+          InterpreterResult.Code.ERROR, "The run was cancelled before it began");
+    }
+    paragraph.begin(shown, job.get().record());
     // In case the last paragraph of this thread has ended without a save.
     member.get().postponedSaves().forbid();
+    InterpreterResult result = null;
+    try {
+      do {
+        result = job.get().run();
+      } while (result != null
+          && result.code() == InterpreterResult.Code.ERROR
+          && member.get().interpreters().unsent().canBeginAgain());
+    } finally {
+      paragraph.end();
+      result = jobs.returned(result);
+      member.get().noteRuns().returned(job.get());
+    }
+    return result;
   }
 
   @Override
-  public boolean ends(InterpreterResult result) {
-    boolean again = false;
-    try {
-      again =
-          result != null
-              && result.code() == InterpreterResult.Code.ERROR
-              && member.get().interpreters().unsent().canBeginAgain();
-      return again;
-    } finally {
-      if (!again) {
-        Paragraph running = paragraph.running();
-        paragraph.end();
-        member.get().noteRuns().returned(running);
-      }
-    }
+  public Runnable completes(Paragraph shown, Job.Status status) {
+    return jobs.completes(shown, status);
+  }
+
+  /** The paragraph with the code that the calling thread executes; null if there is none. */
+  private Paragraph started() {
+    return jobs.current().map(ParagraphJob::started).orElse(null);
   }
 
   @Override
   public boolean reaches(RemoteInterpreter interpreter, InterpreterContext context)
       throws InterpreterException {
-    requireOwner();
+    Optional<ParagraphJob> job = jobs.current();
+    if (job.isPresent()) {
+      job.get().requireOwner();
+    }
     member.get().cron().begins(context);
-    member.get().warming().runs(paragraph.running(), interpreter);
+    member.get().warming().runs(started(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
-      member.get().interpreters().effects().record(paragraph.running(), interpreter);
-      member
-          .get()
-          .noteRuns()
-          .sends(paragraph.running(), paragraph.process().orElse(null))
-          .ifPresent(index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
-      credentialsOfPage()
-          .ifPresent(index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
+      member.get().interpreters().effects().record(started(), interpreter);
+      if (job.isPresent()) {
+        RunningProcess process = paragraph.process().orElse(null);
+        if (process != null) {
+          job.get()
+              .reaches(process.epoch(), paragraph.recovering() || takesIds(interpreter, process));
+        }
+        OptionalLong committed = member.get().noteRuns().sends(job.get(), process);
+        (committed.isPresent() ? committed : job.get().credentialsIndex())
+            .ifPresent(
+                index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
+      }
     } catch (InterpreterException | RuntimeException e) {
       if (reached) {
         member.get().interpreters().provider().ran();
@@ -208,13 +245,25 @@ final class ParagraphRuns implements ClusterRuns {
     return reached;
   }
 
+  private boolean takesIds(RemoteInterpreter interpreter, RunningProcess process)
+      throws InterpreterException {
+    Optional<Boolean> known = sends.takesIds(process.ref());
+    try {
+      return known.isPresent()
+          ? known.get()
+          : interpreter.getOrCreateInterpreterProcess().callRemoteFunction(sends::prepare);
+    } catch (IOException e) {
+      throw new InterpreterException(e.getMessage(), e);
+    }
+  }
+
   /**
    * True if Zeppelin needs no fresh credentials for the calling thread's paragraph: it cannot use
-   * any, or it gets them in {@link #reaches}. The commit of its run, or the request of its page,
-   * has then reached the leader.
+   * any, or it gets them in {@link #reaches}. The commit of its run, or a read beside its save, has
+   * then reached the leader.
    */
   boolean needsNoCredentialsNow() {
-    Paragraph running = paragraph.running();
+    Paragraph running = started();
     Interpreter interpreter = running == null ? null : running.getInterpreter();
     if (interpreter == null) {
       return false;
@@ -227,12 +276,8 @@ final class ParagraphRuns implements ClusterRuns {
                 interpreter.getProperty(Constants.INJECT_CREDENTIALS));
     return !Boolean.parseBoolean(injects)
         && (DisplayOnly.is(interpreter)
-            || member.get().noteRuns().commitsFor(running)
-            || credentialsOfPage().isPresent());
-  }
-
-  private OptionalLong credentialsOfPage() {
-    return paragraph.pageRun().map(PageRun::credentialsIndex).orElse(OptionalLong.empty());
+            || member.get().noteRuns().commitsFor(jobs.current().orElseThrow())
+            || jobs.current().orElseThrow().credentialsIndex().isPresent());
   }
 
   private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {
@@ -249,26 +294,10 @@ final class ParagraphRuns implements ClusterRuns {
     }
   }
 
-  /**
-   * Checks that no other server may run the note. A run of the whole note can last longer than this
-   * server owns the note. Zeppelin ends such a run at the first paragraph that fails.
-   */
-  private void requireOwner() throws InterpreterException {
-    Optional<Note> note = paragraph.note();
-    if (note.isEmpty()) {
-      return;
-    }
-    String noteId = note.get().getId();
-    try {
-      if (note.get().isRemoved()) {
-        throw new IOException(
-            "The note was removed, or loaded again from the storage, during the run: " + NOT_RUN);
-      }
-      member.get().openNotes().owners().requireOwned(noteId, NOT_RUN);
-    } catch (IOException e) {
-      // This server cannot save the result of the paragraph.
-      LOGGER.warn("Paragraph not run note={} reason=\"{}\"", noteId, e.getMessage());
-      throw new InterpreterException(e.getMessage(), e);
+  private void requireAllowed() throws InterpreterException {
+    Optional<ParagraphJob> job = jobs.current();
+    if (job.isPresent()) {
+      job.get().requireAllowed();
     }
   }
 
@@ -290,9 +319,6 @@ final class ParagraphRuns implements ClusterRuns {
       context.setAuthenticationInfo(withoutTicket(context.getAuthenticationInfo()));
     }
     paragraph.sends();
-    Optional.ofNullable(paragraph.running())
-        .flatMap(running -> member.get().noteRuns().mark(running))
-        .ifPresent(mark -> ParagraphSends.setProperty(context, ReceivedParagraphs.PROPERTY, mark));
   }
 
   @Override
@@ -330,10 +356,10 @@ final class ParagraphRuns implements ClusterRuns {
     }
     try {
       if (reached) {
-        member.get().interpreters().effects().record(paragraph.running(), interpreter);
+        member.get().interpreters().effects().record(started(), interpreter);
       }
       if (reached && result != null) {
-        member.get().interpreters().effects().explain(paragraph.running(), interpreter, result);
+        member.get().interpreters().effects().explain(started(), interpreter, result);
         tellAboutProcess(result);
       }
       return member.get().recovery().answered(interpreter, result, failure);
@@ -350,18 +376,13 @@ final class ParagraphRuns implements ClusterRuns {
     RunningProcess process = paragraph.process().get();
     ProcessEnds ends = member.get().interpreters().ends();
     ParagraphNotices notices = member.get().paragraphNotices();
-    notices.tell(paragraph.running(), result, () -> ends.takeReason(process.ref(), noteId));
-  }
-
-  @Override
-  public String groupOfRun() {
-    return paragraph.recoveredGroup();
+    notices.tell(started(), result, () -> ends.takeReason(process.ref(), noteId));
   }
 
   @Override
   public void configures(ConfInterpreter interpreter) throws InterpreterException {
-    requireOwner();
-    member.get().noteRuns().sends(paragraph.running(), null);
+    requireAllowed();
+    member.get().noteRuns().sends(jobs.current().orElse(null), null);
     try {
       member.get().interpreters().conf().begins(interpreter);
     } catch (IOException | MetadataException e) {

@@ -2,14 +2,16 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.agent.ByteBuddyAgent;
@@ -18,12 +20,12 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.After;
 import org.junit.Before;
@@ -78,17 +80,34 @@ public class ParagraphHooksTest {
   }
 
   @Test
-  public void aRunBeginsAgainWhenTheModuleRequestsIt() throws Exception {
+  public void zeppelinExecutesOnlyTheStartedCopyItself() throws Throwable {
+    InterpreterResult ofModule = new InterpreterResult(InterpreterResult.Code.ERROR);
+    when(cluster.runs().run(any())).thenReturn(ofModule);
     when(interpreter.interpret(any(), any()))
-        .thenThrow(new InterpreterException("the process is being stopped"))
-        .thenReturn(new InterpreterResult(InterpreterResult.Code.SUCCESS, "echo"));
-    when(cluster.runs().ends(argThat(r -> r.code() == InterpreterResult.Code.ERROR)))
-        .thenReturn(true);
+        .thenReturn(new InterpreterResult(InterpreterResult.Code.SUCCESS));
     Paragraph paragraph = paragraph();
+
+    paragraph.run();
+    assertEquals(ofModule, paragraph.getReturn());
+    verify(interpreter, never()).interpret(any(), any());
+
+    when(cluster.runs().isStarted(paragraph)).thenReturn(true);
     paragraph.run();
     assertEquals(InterpreterResult.Code.SUCCESS, paragraph.getReturn().code());
-    verify(interpreter, times(2)).interpret(any(), any());
-    verify(cluster.runs()).begins(paragraph);
-    verify(cluster.runs(), times(2)).ends(any());
+  }
+
+  @Test
+  public void theModuleQueuesAParagraphAndDecidesAboutItsLastStatus() throws Exception {
+    Paragraph paragraph = paragraph();
+    when(cluster.runs().execute(paragraph, "session", true)).thenReturn(true);
+    List<Job.Status> seen = new ArrayList<>();
+    when(cluster.runs().completes(any(), any()))
+        .thenReturn(null, () -> seen.add(paragraph.getStatus()));
+
+    assertTrue(paragraph.execute("session", true));
+    paragraph.setStatus(Job.Status.ERROR);
+    assertEquals(Job.Status.READY, paragraph.getStatus());
+    paragraph.setStatus(Job.Status.FINISHED);
+    assertEquals(List.of(Job.Status.FINISHED), seen);
   }
 }

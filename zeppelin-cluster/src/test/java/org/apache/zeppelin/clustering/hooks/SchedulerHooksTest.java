@@ -4,10 +4,8 @@ package org.apache.zeppelin.clustering.hooks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -24,16 +22,13 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
-import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterResult;
-import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.JobListener;
 import org.apache.zeppelin.scheduler.RemoteScheduler;
-import org.apache.zeppelin.scheduler.Scheduler;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -274,73 +269,6 @@ public class SchedulerHooksTest {
       }
     }
     return "";
-  }
-
-  @Test(timeout = 60_000)
-  public void blockingRunIsAnsweredAfterItsResultIsSaved() throws Exception {
-    weave(Paragraph.class);
-    try {
-      Thread caller = Thread.currentThread();
-      Paragraph paragraph =
-          paragraph(
-              job -> {
-                events.add(pauseOf(caller));
-                synchronized (job) {
-                  job.setStatus(Job.Status.FINISHED);
-                  awaitBlocked(caller, "answered");
-                  events.add("saved");
-                }
-              });
-
-      assertTrue(paragraph.execute(true));
-      events.add("answered");
-
-      assertEquals(List.of("wait", "saved", "answered"), events);
-      // As for a job that is aborted in the queue: without its lock, and so without a signal.
-      assertFalse(paragraph(job -> job.setStatus(Job.Status.ABORT)).execute(true));
-      assertTrue(paragraph(job -> {}).execute(false));
-    } finally {
-      reloading.reset(Paragraph.class);
-    }
-  }
-
-  @Test
-  public void paragraphStaysUntouchedIfTheClusterSkipsItsRun() throws Exception {
-    weave(Paragraph.class);
-    try {
-      Paragraph paragraph = paragraph(job -> {});
-      when(ClusterHooks.cluster().runs().submits(any(), any()))
-          .thenReturn(null, () -> events.add("submitted"));
-      assertFalse(paragraph.execute(false));
-      assertEquals(Job.Status.READY, paragraph.getStatus());
-      assertTrue(paragraph.execute(false));
-      assertEquals(List.of("submitted"), events);
-    } finally {
-      reloading.reset(Paragraph.class);
-    }
-  }
-
-  /** Returns a paragraph whose scheduler passes it to the consumer on another thread. */
-  private Paragraph paragraph(Consumer<Job<?>> run) {
-    Interpreter bound = mock(Interpreter.class, RETURNS_DEEP_STUBS);
-    ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class, RETURNS_DEEP_STUBS);
-    when(group.getInterpreterSetting().getConfig(any())).thenReturn(Map.of());
-    when(bound.getInterpreterGroup()).thenReturn(group);
-    Paragraph paragraph =
-        new Paragraph("p", mock(Note.class), null) {
-          @Override
-          public Interpreter getBindedInterpreter() {
-            return bound;
-          }
-
-          @Override
-          public boolean shouldSkipRunParagraph() {
-            return false;
-          }
-        };
-    Scheduler queue = bound.getScheduler();
-    doAnswer(call -> runs.submit(() -> run.accept(paragraph))).when(queue).submit(any());
-    return paragraph;
   }
 
   @Test

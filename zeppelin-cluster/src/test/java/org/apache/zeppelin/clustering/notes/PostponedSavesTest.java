@@ -65,7 +65,7 @@ public class PostponedSavesTest {
   }
 
   private void postpone() throws IOException {
-    saves.allow(NOTE, sentence -> events.add("error"));
+    saves.allow(NOTE);
     assertFalse(save());
   }
 
@@ -116,6 +116,7 @@ public class PostponedSavesTest {
 
   @Test
   public void theAuthorLearnsOfAFailureFirstAndTheNextSaveIsNotPostponed() throws IOException {
+    delayed.changed(NOTE, sentence -> events.add("error"));
     postpone();
     duringWrite =
         () -> {
@@ -134,6 +135,7 @@ public class PostponedSavesTest {
 
   @Test
   public void pagesDoNotWaitForALapsedLease() throws IOException {
+    delayed.changed(NOTE, sentence -> events.add("error"));
     postpone();
     when(owners.owns(NOTE)).thenReturn(false);
     timePasses();

@@ -8,7 +8,6 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -16,17 +15,19 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
-import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.UserCredentials;
@@ -36,21 +37,16 @@ import org.junit.function.ThrowingRunnable;
 
 public class ParagraphRunsTest {
 
-  private static final String NOTE = "note";
-
   private final CurrentParagraph paragraph = new CurrentParagraph(noteId -> null);
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
-  private final NoteOwners owners = member.openNotes().owners();
-  private final Note note = mock(Note.class);
+  private final Jobs jobs = mock(Jobs.class);
+  private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
   private final InterpreterContext context = InterpreterContext.builder().build();
-  private final ParagraphRuns runs = new ParagraphRuns(paragraph, null, () -> member);
+  private final ParagraphRuns runs =
+      new ParagraphRuns(paragraph, null, () -> member, server -> jobs);
 
-  /** Begins a paragraph as Zeppelin does. */
   private void begin() {
-    Paragraph running = mock(Paragraph.class);
-    when(running.getNote()).thenReturn(note);
-    when(note.getId()).thenReturn(NOTE);
-    runs.begins(running);
+    when(jobs.current()).thenReturn(Optional.of(job));
   }
 
   private void assertRefused(String reason) throws Exception {
@@ -69,7 +65,7 @@ public class ParagraphRunsTest {
   public void theOwnerOfANoteSendsItsParagraphs() throws Exception {
     begin();
     runs.reaches(null, context);
-    verify(owners).requireOwned(eq(NOTE), any());
+    verify(job).requireOwner();
     verify(member.cron()).begins(context);
     verify(member.interpreters().provider()).running(null, context);
   }
@@ -78,15 +74,16 @@ public class ParagraphRunsTest {
   public void credentialsAreReadUnlessTheyAreUselessOrFollowWithACommit() {
     assertFalse("no paragraph", runs.needsNoCredentialsNow());
     begin();
-    Paragraph running = paragraph.running();
+    Paragraph running = job.started();
     Interpreter interpreter = mock(Interpreter.class);
+    when(running.getLocalProperties()).thenReturn(Map.of());
     when(running.getInterpreter()).thenReturn(interpreter);
     when(interpreter.getClassName()).thenReturn("org.apache.zeppelin.markdown.Markdown");
     assertTrue(runs.needsNoCredentialsNow());
     when(interpreter.getClassName()).thenReturn("org.apache.zeppelin.jdbc.JDBCInterpreter");
     assertFalse(runs.needsNoCredentialsNow());
 
-    when(member.noteRuns().commitsFor(running)).thenReturn(true);
+    when(member.noteRuns().commitsFor(job)).thenReturn(true);
     assertTrue(runs.needsNoCredentialsNow());
     when(interpreter.getProperty("injectCredentials")).thenReturn("true");
     assertFalse("Zeppelin puts them into the code before the commit", runs.needsNoCredentialsNow());
@@ -106,18 +103,22 @@ public class ParagraphRunsTest {
   }
 
   @Test
-  public void aFormerOwnerDoesNotGoOnWithARunOfTheNote() throws Exception {
-    begin();
-    doThrow(new IOException("owner: host2")).when(owners).requireOwned(eq(NOTE), any());
-    assertRefused("owner: host2");
+  public void aJobBeginsAgainIfItsProcessHasEndedWithoutIt() throws Throwable {
+    InterpreterResult success = new InterpreterResult(InterpreterResult.Code.SUCCESS);
+    when(jobs.begin(any())).thenReturn(Optional.of(job));
+    when(jobs.returned(any())).then(call -> call.getArgument(0));
+    when(job.run()).thenReturn(new InterpreterResult(InterpreterResult.Code.ERROR), success);
+    when(member.interpreters().unsent().canBeginAgain()).thenReturn(true);
+
+    assertSame(success, runs.run(mock(Paragraph.class)));
   }
 
-  /** This server may own the note again, after another one has changed it. */
   @Test
-  public void aRunDoesNotGoOnWithAnObsoleteCopyOfTheNote() throws Exception {
+  public void aFormerOwnerDoesNotGoOnWithARunOfTheNote() throws Exception {
     begin();
-    when(note.isRemoved()).thenReturn(true);
-    assertRefused("loaded again");
+    doThrow(new InterpreterException("owner: host2")).when(job).requireOwner();
+    doThrow(new InterpreterException("owner: host2")).when(job).requireAllowed();
+    assertRefused("owner: host2");
   }
 
   @Test

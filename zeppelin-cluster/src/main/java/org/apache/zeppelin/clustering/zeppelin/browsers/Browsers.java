@@ -199,12 +199,6 @@ public final class Browsers implements RemoteBrowser.Factory {
     connections(noteId).forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.REOPEN));
   }
 
-  /** Shows an error on all pages of a note. */
-  void warn(String noteId, String sentence) {
-    connections(noteId)
-        .forEach(socket -> ZeppelinBrowser.send(socket, BrowserMessage.error(sentence)));
-  }
-
   /** Called before each message to a browser. Returns true if it is sent later, or in parts. */
   public boolean holds(NotebookSocket socket, String text) {
     if (links.isSending()) {

@@ -11,7 +11,6 @@ import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.Change;
-import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
@@ -43,7 +42,7 @@ public final class MessageRouter {
   private final MessageGate gate;
   private final Subscriptions subscriptions;
   private final RequestSaves saves;
-  private final PostponedSaves postponed;
+
   private final PageLinks links;
   private final PageTurns turns;
   private final MessageAudit audit;
@@ -67,7 +66,6 @@ public final class MessageRouter {
       MessageGate gate,
       Subscriptions subscriptions,
       RequestSaves saves,
-      PostponedSaves postponed,
       PageLinks links,
       PageTurns turns,
       MessageAudit audit,
@@ -81,7 +79,7 @@ public final class MessageRouter {
     this.gate = gate;
     this.subscriptions = subscriptions;
     this.saves = saves;
-    this.postponed = postponed;
+
     this.links = links;
     this.turns = turns;
     this.audit = audit;
@@ -213,7 +211,7 @@ public final class MessageRouter {
       if (operation.opensNote()) {
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
-      planSaves(message.head, noteId);
+      planSaves(message.head);
       return Optional.of(admitted);
     } catch (NotPermittedException e) {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
@@ -221,16 +219,11 @@ public final class MessageRouter {
     }
   }
 
-  private void planSaves(MessageHead head, String noteId) {
+  private void planSaves(MessageHead head) {
     if (head.operation().equals("COMMIT_PARAGRAPH")) {
       saves.endsWithSave();
     } else if (head.operation().equals("RUN_PARAGRAPH")) {
       head.data("id").ifPresent(saves::runsParagraph);
-      // The script repeats a run that the saved note does not record.
-      if (!turns.isMarked()) {
-        // All pages then show the text.
-        postponed.allow(noteId, sentence -> browsers.warn(noteId, sentence));
-      }
     }
   }
 
@@ -311,7 +304,7 @@ public final class MessageRouter {
   }
 
   private void complete(NotebookSocket socket, String text) {
-    postponed.forbid();
+
     try {
       save(socket);
     } finally {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
@@ -30,11 +30,6 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin("show in the paragraph why a start waits")
 public final class CurrentParagraph {
 
-  /**
-   * Local property of a paragraph. Zeppelin sets it to ask a process for a run that exists already.
-   */
-  public static final String RECOVER = "isRecover";
-
   private static final Logger LOGGER = LoggerFactory.getLogger(CurrentParagraph.class);
 
   /** How often a run can begin, if each time its process ends before it receives the run. */
@@ -43,7 +38,7 @@ public final class CurrentParagraph {
   private final ThreadLocal<Paragraph> running = new ThreadLocal<>();
   private final ThreadLocal<RunningProcess> process = new ThreadLocal<>();
   private final ThreadLocal<ParagraphSends.Attempts> attempts = new ThreadLocal<>();
-  private final ThreadLocal<PageRun> pageRun = new ThreadLocal<>();
+  private final ThreadLocal<JobRecord> job = new ThreadLocal<>();
 
   /** How often the run has begun; null when a process may have received it. */
   private final ThreadLocal<Integer> unsentBegins = new ThreadLocal<>();
@@ -51,7 +46,6 @@ public final class CurrentParagraph {
   /** The runs that have begun again. The scheduler of their next interpreter has no such job. */
   private final Map<Thread, BegunAgain> begunAgain = new ConcurrentHashMap<>();
 
-  private final ThreadLocal<String> recoveredGroup = new ThreadLocal<>();
   private final Function<String, RemoteInterpreterProcessListener> listener;
 
   /** A run with its session. While it waits for a process, its paragraph has no interpreter. */
@@ -75,7 +69,8 @@ public final class CurrentParagraph {
     this.listener = listener;
   }
 
-  public void begin(Paragraph paragraph) {
+  public void begin(Paragraph paragraph, JobRecord record) {
+    job.set(record);
     running.set(paragraph);
     unsentBegins.set(1);
     if (recovering()) {
@@ -84,17 +79,13 @@ public final class CurrentParagraph {
     }
   }
 
-  public void startedBy(PageRun run) {
-    pageRun.set(run);
-  }
-
-  /** Empty unless a page can repeat the run of the calling thread. */
-  public Optional<PageRun> pageRun() {
-    return Optional.ofNullable(pageRun.get());
+  /** Empty if the calling thread runs no paragraph. */
+  Optional<JobRecord> job() {
+    return Optional.ofNullable(job.get());
   }
 
   public void end() {
-    pageRun.remove();
+    job.remove();
     running.remove();
     process.remove();
     attempts.remove();
@@ -168,24 +159,6 @@ public final class CurrentParagraph {
     }
   }
 
-  /**
-   * Sets the interpreter group in which the calling thread continues a run of a client session.
-   *
-   * @param interpreterGroupId null when the thread no longer continues such a run
-   */
-  public void recoversIn(String interpreterGroupId) {
-    if (interpreterGroupId == null) {
-      recoveredGroup.remove();
-    } else {
-      recoveredGroup.set(interpreterGroupId);
-    }
-  }
-
-  /** The interpreter group of the continued run; null when there is none. */
-  public String recoveredGroup() {
-    return recoveredGroup.get();
-  }
-
   /** Sets the process to which the calling thread sends its run. */
   public void reaches(RunningProcess used) {
     process.set(used);
@@ -229,10 +202,7 @@ public final class CurrentParagraph {
 
   /** True while the thread continues a run whose server was lost. */
   public boolean recovering() {
-    return Optional.ofNullable(running.get())
-        .map(p -> p.getLocalProperties().get(RECOVER))
-        .filter(Boolean::parseBoolean)
-        .isPresent();
+    return job().filter(JobRecord::isContinued).isPresent();
   }
 
   /**

@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
-import org.apache.zeppelin.notebook.Paragraph;
 
 /**
  * Recognizes interpreters that execute no code and connect to nothing. They need no credentials,
@@ -23,15 +21,5 @@ public final class DisplayOnly {
   /** False for null. */
   public static boolean is(Interpreter interpreter) {
     return interpreter != null && CLASSES.contains(interpreter.getClassName());
-  }
-
-  /** Decides by the present text of the paragraph. False for null. */
-  public static boolean is(Paragraph paragraph) {
-    try {
-      return paragraph != null && is(paragraph.getBindedInterpreter());
-    } catch (InterpreterNotFoundException | RuntimeException e) {
-      // The run reports the failure.
-      return false;
-    }
   }
 }

@@ -220,15 +220,6 @@ public final class FormerProcesses {
   }
 
   /**
-   * Makes the process record the paragraphs of a sender. See {@link ReceivedParagraphs}.
-   *
-   * @return the reason for each jar that the process cannot load; empty after a success
-   */
-  Map<String, String> recordParagraphs(RemoteInterpreterService.Client client, String sender) {
-    return load(client, ReceivedParagraphs.class, sender, "", "");
-  }
-
-  /**
    * Makes the process accept each {@link ReceivedParagraphs#RUN_ID} once; false if it cannot.
    *
    * @throws TException if the connection is broken

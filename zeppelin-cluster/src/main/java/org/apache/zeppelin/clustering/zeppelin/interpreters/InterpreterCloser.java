@@ -66,27 +66,25 @@ public final class InterpreterCloser {
 
   /** Closes one session on all servers. */
   public void closeSession(ManagedInterpreterGroup group, String sessionId) {
+    if (stopping) {
+      return;
+    }
     if (!known(group)) {
       dropConf(group);
       groups.abortAndDrop(group, sessionId);
       return;
     }
-    if (stopping && processesStay.getAsBoolean()) {
-      return;
-    }
     groups.abortAndDrop(group, sessionId);
-    if (!stopping) {
-      Runnable step =
-          () ->
-              ask(
-                  "close session " + sessionId + " of interpreter group " + group.getId(),
-                  () -> cluster.use().closeSession(group.getId(), sessionId));
-      if (hasOthers(group, sessionId)) {
-        unlocked(group, step);
-      } else {
-        // The process ends with its last session. Runs that begin before its end would fail.
-        step.run();
-      }
+    Runnable step =
+        () ->
+            ask(
+                "close session " + sessionId + " of interpreter group " + group.getId(),
+                () -> cluster.use().closeSession(group.getId(), sessionId));
+    if (hasOthers(group, sessionId)) {
+      unlocked(group, step);
+    } else {
+      // The process ends with its last session. Runs that begin before its end would fail.
+      step.run();
     }
   }
 
@@ -137,15 +135,15 @@ public final class InterpreterCloser {
 
   /** Closes the sessions of the group, and stops its process, wherever it runs. */
   public void closeGroup(ManagedInterpreterGroup group) {
-    dropConf(group);
-    boolean hasProcess = known(group);
-    if (hasProcess && stopping && processesStay.getAsBoolean()) {
+    if (stopping) {
       return;
     }
+    dropConf(group);
+    boolean hasProcess = known(group);
     for (String sessionId : sessionIds(group)) {
       groups.abortAndDrop(group, sessionId);
     }
-    if (hasProcess && !stopping) {
+    if (hasProcess) {
       ask("stop interpreter process " + group.getId(), () -> cluster.use().stop(group.getId()));
     }
   }
@@ -182,8 +180,8 @@ public final class InterpreterCloser {
 
   /**
    * Called when this server stops. Ends the processes that it manages, unless they are to keep
-   * running. Processes of other servers are not affected. Zeppelin's shutdown hook and that of the
-   * module both call this; the second one waits for the first.
+   * running. Processes on other machines, and the jobs there, are not affected. Zeppelin's shutdown
+   * hook and that of the module both call this; the second one waits for the first.
    */
   public synchronized void closeAll() {
     stopping = true;

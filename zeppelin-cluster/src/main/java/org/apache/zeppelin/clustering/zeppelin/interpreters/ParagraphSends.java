@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
-import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageRun;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -49,13 +44,17 @@ public final class ParagraphSends {
       BROKEN
           + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
 
+  private static final String CANCELLED = "The run was cancelled before its process received it";
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphSends.class);
   private static final int REMEMBERED_PROCESSES = 10_000;
+
+  /** The local property with which Zeppelin asks a process for a job that it has already. */
+  private static final String RECOVER = "isRecover";
 
   /** Prepares a process for ids. */
   public interface Preparation {
     /** False if the process must get no ids. */
-    boolean refusesRepeats(RunningProcess process, Client client) throws TException;
+    boolean refusesRepeats(Client client) throws TException;
   }
 
   /** Checks that this server may still run the paragraph of the calling thread. */
@@ -67,15 +66,14 @@ public final class ParagraphSends {
   static final class Attempts {
     private boolean preparationBroke;
     private boolean sent;
-    private Optional<String> id = Optional.empty();
   }
 
   private final CurrentParagraph current;
   private final Preparation preparation;
   private final Permission permission;
 
-  /** The source of each process's ids, for pages and for others. A forgotten one is replaced. */
-  private final Map<Map.Entry<ProcessRef, Boolean>, Supplier<Optional<String>>> ids =
+  /** Whether each process takes ids. A forgotten one is asked again. */
+  private final Map<ProcessRef, Boolean> prepared =
       Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
 
   public ParagraphSends(CurrentParagraph current, Preparation preparation, Permission permission) {
@@ -98,75 +96,73 @@ public final class ParagraphSends {
       throws TException {
     Request request = new Request(client, sessionId, className, code, context);
     Optional<Attempts> tracked = current.attempts();
-    if (tracked.isEmpty() || current.recovering()) {
+    if (tracked.isEmpty() || current.job().isEmpty()) {
       return request.run(Optional.empty());
     }
-    Attempts attempts = tracked.get();
-    if (!attempts.sent) {
-      RunningProcess process = current.process().orElseThrow();
-      attempts.id = nextId(process, client, attempts);
-      if (attempts.preparationBroke) {
-        requireStillWanted();
+    JobRecord job = current.job().get();
+    Optional<String> id = job.idInProcess();
+    boolean first = !tracked.get().sent;
+    tracked.get().sent = true;
+    if (first && !job.isContinued()) {
+      // The connection may have waited for a silent machine.
+      requireStillWanted();
+      if (!job.send()) {
+        throw new InterpreterRPCException(CANCELLED);
       }
-      Optional<PageRun> ofPage = current.pageRun();
-      if (ofPage.isPresent()) {
-        try {
-          attempts.id = ofPage.get().idFor(process.ref(), attempts.id);
-        } catch (IOException e) {
-          return request.error(e.getMessage());
-        }
-      }
-      attempts.sent = true;
-      RemoteInterpreterResult answer = request.run(attempts.id);
+      RemoteInterpreterResult answer = request.run(id);
       return isUnknown(answer) ? request.error(UNKNOWN_RESULT) : answer;
     }
-    LOGGER.warn(
-        "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
-        context.getParagraphId(),
-        context.getNoteId());
-    RemoteInterpreterResult answer = request.result(attempts.id);
-    if (isUnknown(answer) && attempts.id.isPresent()) {
+    if (!first) {
+      LOGGER.warn(
+          "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
+          context.getParagraphId(),
+          context.getNoteId());
+    } else if (!job.send()) {
+      request.cancelIfThere();
+    }
+    RemoteInterpreterResult answer = request.result(id);
+    if (isUnknown(answer) && id.isPresent()) {
       requireStillWanted();
       LOGGER.info(
           "Send paragraph again paragraph={} note={}",
           context.getParagraphId(),
           context.getNoteId());
-      answer = request.run(attempts.id);
+      answer = request.run(id);
     }
-    if (isUnknown(answer) || (attempts.id.isEmpty() && !wasSeenRunning())) {
-      return request.error(UNKNOWN_RESULT);
-    }
-    return answer;
+    boolean unknown = isUnknown(answer) || (id.isEmpty() && !wasSeenRunning());
+    return unknown && !job.isContinued() ? request.error(UNKNOWN_RESULT) : answer;
   }
 
-  private Optional<String> nextId(RunningProcess process, Client client, Attempts attempts)
-      throws TException {
-    Map.Entry<ProcessRef, Boolean> key = Map.entry(process.ref(), current.pageRun().isPresent());
-    Supplier<Optional<String>> source = ids.get(key);
-    if (source == null) {
-      try {
-        source = preparation.refusesRepeats(process, client) ? newIds() : Optional::empty;
-      } catch (TException e) {
-        if (attempts.preparationBroke) {
-          // A process whose Java is too old for the module closes the connection each time.
-          LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
-          ids.putIfAbsent(key, Optional::empty);
-        }
-        attempts.preparationBroke = true;
-        throw e;
+  /** Empty until this server has {@linkplain #prepare prepared} the process. */
+  public Optional<Boolean> takesIds(ProcessRef process) {
+    return Optional.ofNullable(prepared.get(process));
+  }
+
+  /**
+   * Makes one attempt to prepare the calling thread's process. Returns true if it takes ids.
+   *
+   * @throws TException if the connection breaks; the same thread may then call again
+   */
+  public boolean prepare(Client client) throws TException {
+    ProcessRef process = current.process().orElseThrow().ref();
+    Attempts attempts = current.attempts().orElseThrow();
+    try {
+      Optional<Boolean> known = takesIds(process);
+      boolean takes = known.isPresent() ? known.get() : preparation.refusesRepeats(client);
+      prepared.put(process, takes);
+      return takes;
+    } catch (TException e) {
+      if (attempts.preparationBroke) {
+        // A process whose Java is too old for the module closes the connection each time.
+        LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
+        prepared.putIfAbsent(process, false);
       }
-      ids.put(key, source);
+      attempts.preparationBroke = true;
+      throw e;
     }
-    return source.get();
   }
 
-  private static Supplier<Optional<String>> newIds() {
-    String sender = UUID.randomUUID().toString();
-    AtomicInteger runs = new AtomicInteger();
-    return () -> Optional.of(ReceivedParagraphs.mark(sender, runs.incrementAndGet()));
-  }
-
-  /** After an outage. Zeppelin makes no further attempt after this exception. */
+  /** Zeppelin makes no further attempt after this exception. */
   private void requireStillWanted() throws InterpreterRPCException {
     try {
       permission.require();
@@ -176,8 +172,8 @@ public final class ParagraphSends {
       refusal.initCause(e);
       throw refusal;
     }
-    if (current.running() != null && current.hasStopped()) {
-      throw new InterpreterRPCException("The run was cancelled before its process received it");
+    if (current.cancelled() || current.job().orElseThrow().isCancelled()) {
+      throw new InterpreterRPCException(CANCELLED);
     }
   }
 
@@ -193,7 +189,7 @@ public final class ParagraphSends {
   }
 
   /** Sets a local property of a request, which shares its map with the paragraph. */
-  public static void setProperty(RemoteInterpreterContext context, String name, String value) {
+  private static void setProperty(RemoteInterpreterContext context, String name, String value) {
     Map<String, String> properties = new HashMap<>(context.getLocalProperties());
     properties.put(name, value);
     context.setLocalProperties(properties);
@@ -244,6 +240,14 @@ public final class ParagraphSends {
           context.getNoteGui());
     }
 
+    /** A process that does not have the job would cancel another one. */
+    void cancelIfThere() throws TException {
+      Job.Status status = Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
+      if (status.isPending() || status.isRunning()) {
+        client.cancel(sessionId, className, context);
+      }
+    }
+
     /** Waits for the job that the process has already. */
     RemoteInterpreterResult result(Optional<String> id) throws TException {
       return finalAnswer(ask(id), id);
@@ -271,7 +275,7 @@ public final class ParagraphSends {
 
     private RemoteInterpreterResult ask(Optional<String> id) throws TException {
       RemoteInterpreterContext question = context.deepCopy();
-      setProperty(question, CurrentParagraph.RECOVER, "true");
+      setProperty(question, RECOVER, "true");
       id.ifPresent(question::setParagraphId);
       return call("", question);
     }

@@ -40,16 +40,10 @@ public final class ZeppelinIdle implements LocalIdle {
     this.processes = processes;
   }
 
-  /**
-   * The group in which Zeppelin is about to run the paragraph; null if it will report an error.
-   *
-   * @param requested the group of a client session; null for any other run
-   */
-  public static String groupOf(Paragraph paragraph, String requested) {
+  /** The group in which Zeppelin would run the paragraph; null if it would report an error. */
+  public static String groupOf(Paragraph paragraph) {
     try {
-      return requested != null
-          ? requested
-          : paragraph.getBindedInterpreter().getInterpreterGroup().getId();
+      return paragraph.getBindedInterpreter().getInterpreterGroup().getId();
     } catch (InterpreterNotFoundException | RuntimeException e) {
       LOGGER.debug("Paragraph has no interpreter paragraph={}", paragraph.getId(), e);
       return null;

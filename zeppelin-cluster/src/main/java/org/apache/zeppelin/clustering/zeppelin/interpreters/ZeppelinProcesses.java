@@ -176,23 +176,14 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     requireLoaded(links.call(process, client -> former.resendOutput(client, noteId, paragraphId)));
   }
 
-  /** Makes the process record which paragraphs of this sender it receives. */
-  public void recordParagraphs(RunningProcess process, String sender) throws IOException {
-    requireLoaded(links.call(process, client -> former.recordParagraphs(client, sender)));
-  }
-
   /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
   public String askReceived(RunningProcess process, String mark, String paragraphId) {
     return links.call(process, client -> former.askReceived(client, mark, paragraphId));
   }
 
-  /** See {@link FormerProcesses#refusesRepeats}. Within one machine, only pages repeat runs. */
-  public boolean refusesRepeats(
-      RunningProcess process, RemoteInterpreterService.Client client, boolean forPage)
-      throws TException {
-    boolean distant =
-        links.throughServers(process.host()) || !FormerProcesses.isLocal(process.host());
-    return (distant || forPage) && former.refusesRepeats(client);
+  /** Prepares a process for the ids of jobs. Returns false if it cannot load the module's jar. */
+  public boolean refusesRepeats(RemoteInterpreterService.Client client) throws TException {
+    return former.refusesRepeats(client);
   }
 
   /** See {@link FormerProcesses#replaceDeadPython}. */

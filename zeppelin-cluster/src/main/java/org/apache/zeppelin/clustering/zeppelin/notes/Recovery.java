@@ -5,25 +5,28 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
-import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterException;
-import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
-import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
@@ -35,23 +38,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Continues the runs of a note whose former owner was lost. It uses Zeppelin's own recovery: an
- * interpreter process keeps the result of a run until it is requested. If the process is lost too,
- * the paragraph ends with an error that states the reason. So does a paragraph that has waited in
- * the former owner's queue.
+ * Continues the jobs and the run of a note whose former owner was lost. A plain Zeppelin and
+ * earlier releases record no jobs. Their running paragraphs are continued, because a process keeps
+ * the result until it is requested; those that have waited end with the reason.
  */
 @TouchesZeppelin("go on with what ran in a note whose owner was lost")
 public final class Recovery {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
   private static final String RUN_AGAIN = " Run the paragraph again.";
-  private static final String LOST = "The run was lost";
+  private static final String LOST = ParagraphJob.LOST;
   private static final String SERVER_LOST = "The server that ran this paragraph was lost";
 
-  private static final String WAITED =
-      "The server on which this paragraph waited was lost. The paragraph has not run, unless it was"
-          + " just being started. Check its effects, then run it again.";
-
+  private final Jobs jobs;
+  private final boolean ownStorage;
+  private final Consumer<Note> startPromised;
   private final InterpreterCluster cluster;
   private final Notebook notebook;
   private final ZeppelinRelease zeppelin;
@@ -68,8 +69,11 @@ public final class Recovery {
    * @param clientSessions returns the client session that runs its statements in a note
    * @param listener saves and shows the output and status of a run
    * @param takenOver whether another server may have owned a note since this server last did
+   * @param startPromised starts a run that a former owner has saved in the note, but not committed
    */
   public Recovery(
+      Jobs jobs,
+      boolean ownStorage,
       InterpreterCluster cluster,
       Notebook notebook,
       ZeppelinRelease zeppelin,
@@ -79,7 +83,11 @@ public final class Recovery {
       Function<String, Optional<String>> clientSessions,
       Supplier<Optional<NotebookServer>> listener,
       Predicate<String> takenOver,
-      RunCoordinator runs) {
+      RunCoordinator runs,
+      Consumer<Note> startPromised) {
+    this.jobs = jobs;
+    this.ownStorage = ownStorage;
+    this.startPromised = startPromised;
     this.cluster = cluster;
     this.notebook = notebook;
     this.zeppelin = zeppelin;
@@ -134,6 +142,25 @@ public final class Recovery {
     return paragraph.getStatus() == Job.Status.RUNNING || paragraph.getReturn() instanceof Waited;
   }
 
+  /** Completes a note that was just read, before any request can change it, and returns it. */
+  Note read(String noteId, Note note) {
+    // Anybody can put an older file back into a shared storage. Only a process can then tell
+    // whether a job has run.
+    jobs.read(
+        noteId,
+        note,
+        job -> ownStorage || job.isContinued() || job.kind() == JobRecord.Kind.DISPLAY);
+    runs.presentId(noteId)
+        .map(runId -> jobs.listOf(note).addRun(runId, new RunCode()))
+        .ifPresent(RunCode::committed);
+    for (RunCode code : StoredJobs.of(note).map(JobList::runs).orElse(Map.of()).values()) {
+      for (int i = 0; i < note.getParagraphCount(); i++) {
+        code.add(note.getParagraph(i).getId(), Jobs.codeOf(note.getParagraph(i)));
+      }
+    }
+    return note;
+  }
+
   /**
    * Continues all runs of a note that this server has claimed, and restores its angular variables.
    *
@@ -144,11 +171,14 @@ public final class Recovery {
         notebook,
         noteId,
         note -> {
+          jobs.resume(note);
           boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
             if (paragraph.getStatus() == Job.Status.RUNNING
-                && !runs.recovers(noteId, paragraph.getId())) {
+                && !runs.recovers(noteId, paragraph.getId())
+                && Jobs.recordsOf(paragraph).isEmpty()
+                && paragraph.getInterpreter() == null) {
               running = true;
               recover(noteId, paragraph);
             } else if (paragraph.getReturn() instanceof Waited) {
@@ -162,6 +192,7 @@ public final class Recovery {
           }
           // After the note was read: if that fails, the next claim is still a takeover.
           variables.restore(note, takenOver.test(noteId));
+          startPromised.accept(note);
           runs.resume(noteId);
           return null;
         });
@@ -174,7 +205,7 @@ public final class Recovery {
         return true;
       }
     }
-    return false;
+    return StoredJobs.areOpen(note);
   }
 
   /** True if the cluster or the note records a run of the whole note. */
@@ -195,78 +226,19 @@ public final class Recovery {
       LOGGER.warn("Waiting paragraph not run paragraph={} note={}", paragraph.getId(), noteId);
       InterpreterResult result =
           new InterpreterResult(InterpreterResult.Code.ERROR, waited.message());
-      result.add(InterpreterResult.Type.TEXT, WAITED);
+      result.add(InterpreterResult.Type.TEXT, Jobs.WAITED);
       end(paragraph, result, Job.Status.ABORT);
     }
   }
 
   private void recover(String noteId, Paragraph paragraph) {
-    Optional<String> user = Optional.ofNullable(paragraph.getUser());
-    user.ifPresent(
-        name ->
-            paragraph.setAuthenticationInfo(new AuthenticationInfo(name, roles.apply(name), "")));
-    continueRun(noteId, paragraph);
-    synchronized (paragraph) {
-      // Zeppelin has queued it, and a silent process cannot report that it runs. A later owner
-      // would not continue a paragraph that is saved as PENDING.
-      if (paragraph.getStatus() == Job.Status.PENDING
-          && Optional.ofNullable(
-                  ZeppelinIdle.groupOf(paragraph, clientSessions.apply(noteId).orElse(null)))
-              .flatMap(cluster.processes()::running)
-              .filter(ProcessEntry::isSilent)
-              .isPresent()) {
-        paragraph.setStatus(Job.Status.RUNNING);
-      }
-    }
-  }
-
-  /** Asks the process for the result of a paragraph that a former owner has sent. */
-  public void continueRun(String noteId, Paragraph paragraph) {
-    // Zeppelin sets the listener when a run starts, but not when it is recovered.
-    listener.get().ifPresent(paragraph::setListener);
+    LOGGER.info("Continue run paragraph={} note={}", paragraph.getId(), noteId);
+    String name = Objects.toString(paragraph.getUser(), AuthenticationInfo.ANONYMOUS.getUser());
+    AuthenticationInfo user = new AuthenticationInfo(name, roles.apply(name), "");
     // A client session has its own process, which the stored paragraph does not name.
-    current.recoversIn(clientSessions.apply(noteId).orElse(null));
-    try {
-      String group = paragraph.getBindedInterpreter().getInterpreterGroup().getId();
-      if (cluster.findExisting(group).isPresent()) {
-        LOGGER.info("Continue run paragraph={} note={} group={}", paragraph.getId(), noteId, group);
-        queue(paragraph);
-      } else {
-        lost(
-            noteId,
-            paragraph,
-            cluster.losses().last(group).orElse("interpreter group " + group + " has no process"));
-      }
-    } catch (InterpreterException | IOException | RuntimeException e) {
-      LOGGER.warn("Run not continued paragraph={} note={}", paragraph.getId(), noteId, e);
-      lost(noteId, paragraph, e.getMessage() == null ? e.toString() : e.getMessage());
-    } finally {
-      current.recoversIn(null);
-    }
-  }
-
-  /**
-   * Not by Zeppelin's {@code recover}, which marks all sessions of the group as open. Other notes
-   * would then use interpreters that the process does not have.
-   */
-  static void queue(Paragraph paragraph) throws InterpreterNotFoundException {
-    Interpreter own = paragraph.getBindedInterpreter();
-    ManagedInterpreterGroup group = (ManagedInterpreterGroup) own.getInterpreterGroup();
-    group.values().stream()
-        .filter(session -> session.contains(own))
-        .flatMap(List::stream)
-        .filter(RemoteInterpreter.class::isInstance)
-        .forEach(interpreter -> ((RemoteInterpreter) interpreter).setOpened(true));
-    paragraph.setInterpreter(own);
-    paragraph.mergeConfig(group.getInterpreterSetting().getConfig(own.getClassName()));
-    paragraph.setStatus(Job.Status.READY);
-    paragraph.getLocalProperties().put(CurrentParagraph.RECOVER, "true");
-    own.getScheduler().submit(paragraph);
-  }
-
-  private void lost(String noteId, Paragraph paragraph, String reason) {
-    LOGGER.warn("Run lost paragraph={} note={}: {}", paragraph.getId(), noteId, reason);
-    fail(paragraph, LOST + " with its server: " + reason + "." + RUN_AGAIN);
+    String group = clientSessions.apply(noteId).orElse(null);
+    jobs.continued(paragraph, Jobs.codeOf(paragraph), user, "", group, JobRecord.ANY_PROCESS)
+        .start();
   }
 
   /** Saves and shows an error as the result of a paragraph that does not run. */
@@ -309,7 +281,8 @@ public final class Recovery {
           .map(reason -> ended(group, reason, failure))
           .orElse(null);
     }
-    if (result.code() == InterpreterResult.Code.ERROR) {
+    if (result.code() == InterpreterResult.Code.ERROR
+        || result.code() == InterpreterResult.Code.INCOMPLETE) {
       // A process that is being stopped still answers, but its error does not name the reason.
       Optional<String> reason = current.process().flatMap(cluster.processes()::endReason);
       if (reason.isPresent()) {
@@ -337,7 +310,7 @@ public final class Recovery {
             + ", and the process of interpreter group "
             + group
             + " does not have the run: it did not arrive there, or its result was not fetched in"
-            + " time."
+            + " time. Check its effects."
             + RUN_AGAIN);
   }
 }

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -112,7 +113,9 @@ public final class ZeppelinNotes implements LocalNotes {
 
   private Note read(String noteId) throws IOException {
     return kept.call(
-        () -> zeppelin.withNote(notes, noteId, true, fresh -> users.restore(noteId, fresh)));
+        () ->
+            zeppelin.withNote(
+                notes, noteId, true, fresh -> recovery.read(noteId, users.restore(noteId, fresh))));
   }
 
   @Override
@@ -252,7 +255,7 @@ public final class ZeppelinNotes implements LocalNotes {
           note ->
               !note.isRunning()
                   && !note.haveRunningOrPendingParagraphs()
-                  && !PersonalCopies.areRunning(note));
+                  && !StoredJobs.areOpen(note));
     } catch (IOException e) {
       logUnread(noteId, e);
       return false;

@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,10 +33,6 @@ public final class Mark {
     DONE,
     /** Follows {@link #DONE} for a change. */
     SAVED,
-    /** Names a process for the next runs; see {@link PageRun}. */
-    WITNESS,
-    /** Precedes {@link #DONE} if only the text of a run is taken, because it might run twice. */
-    SKIPPED,
     /** Not executed, because the paragraph has another text. */
     STALE,
     /** Not executed. The page begins a new round, and sends the message again. */
@@ -61,10 +56,11 @@ public final class Mark {
 
   final Optional<String> after;
 
-  /** For a run: the number of its first transmission, and the page's witnesses at that time. */
-  final long first;
-
-  final String witnesses;
+  /**
+   * True if a page of release 0.1.0 repeats a run that an owner of that release can have begun
+   * without a save. Such a mark ends with the number of the first transmission, and with processes.
+   */
+  final boolean mayHaveRun;
 
   private Mark(Matcher parts) {
     this.kind = Kind.valueOf(parts.group(1).toUpperCase(Locale.ROOT));
@@ -73,18 +69,15 @@ public final class Mark {
     this.number = Long.parseLong(parts.group(4));
     this.before = Optional.ofNullable(parts.group(5));
     this.after = Optional.ofNullable(parts.group(6));
-    this.first = parts.group(7) == null ? number : Long.parseLong(parts.group(7));
-    this.witnesses = Objects.toString(parts.group(8), "");
+    this.mayHaveRun =
+        parts.group(7) != null
+            && Long.parseLong(parts.group(7)) != number
+            && !parts.group(8).isEmpty();
   }
 
   /** Returns empty for any other text. Such a message is handled like that of any client. */
   public static Optional<Mark> parse(String text) {
     return Optional.of(FORM.matcher(text)).filter(Matcher::matches).map(Mark::new);
-  }
-
-  /** True for a repeated run that may have begun before its save. */
-  boolean mayHaveRun() {
-    return first != number && !witnesses.isEmpty();
   }
 
   /** Creates the message that tells the page an outcome. */

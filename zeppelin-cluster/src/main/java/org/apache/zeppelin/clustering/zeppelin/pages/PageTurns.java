@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
-import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.MapMaker;
-import com.google.common.collect.Multiset;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,7 +21,6 @@ import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.pages.Mark.Outcome;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 
 /**
  * Accompanies a {@linkplain Mark marked} message while a server handles it, and sends its receipts.
@@ -43,7 +38,8 @@ public final class PageTurns {
   private static final long TURN_MILLIS = 1_000;
 
   /** These take no time before their save, and a repetition would double text or paragraphs. */
-  private static final Pattern EDITS = Pattern.compile("(PATCH|COMMIT|RUN|INSERT|COPY)_PARAGRAPH");
+  private static final Pattern EDITS =
+      Pattern.compile("(PATCH|COMMIT|RUN|INSERT|COPY)_PARAGRAPH|RUN_ALL_PARAGRAPHS");
 
   private final Notes notes;
   private final NoteOwners owners;
@@ -71,12 +67,6 @@ public final class PageTurns {
     /** Shared from the start of a change until its number is in the note; exclusive for a save. */
     private final ReentrantReadWriteLock content = new ReentrantReadWriteLock();
 
-    /** The runs in Zeppelin's queue, by the id of their paragraph. */
-    private final Map<String, PageRun> queued = new ConcurrentHashMap<>();
-
-    /** The paragraphs on their way into the queue. Their status may not show that yet. */
-    private final Multiset<String> submitting = ConcurrentHashMultiset.create();
-
     private Desk(Note note) {
       ledger = new PageLedger(String.valueOf(note.getInfo().get(RECEIPTS)));
     }
@@ -93,7 +83,6 @@ public final class PageTurns {
     private Desk desk;
     private String page;
     private Paragraph paragraph;
-    private PageRun run;
 
     private boolean locked;
     private boolean changes;
@@ -112,11 +101,6 @@ public final class PageTurns {
         desk.ledger.record(page, number);
         note.getInfo().put(RECEIPTS, desk.ledger.text());
       }
-    }
-
-    private boolean hasOtherJob() {
-      return paragraph != null
-          && (desk.submitting.contains(paragraph.getId()) || isBusy(paragraph));
     }
 
     private void allowSaves() {
@@ -242,19 +226,12 @@ public final class PageTurns {
       discard();
       return false;
     }
-    if (turn.mark.mayHaveRun() && (turn.hasOtherJob() || turn.note.isPersonalizedMode())) {
-      // Before Zeppelin sets the text, which a job in the queue would execute.
-      refused("The paragraph runs already, or the note was personalised meanwhile");
+    if (turn.mark.mayHaveRun) {
+      refused(
+          "The connection broke during an upgrade, so it may have run all the same. Check its effects");
       return false;
     }
-    if (turn.operation.equals("RUN_ALL_PARAGRAPHS")) {
-      // The run begins on another thread, or keeps this one until its end.
-      turn.record(turn.mark.number);
-      saves.changed(turn.note.getId());
-      save(turn.note);
-      executed();
-      end();
-    } else if (EDITS.matcher(turn.operation).matches()) {
+    if (EDITS.matcher(turn.operation).matches()) {
       turn.desk.content.readLock().lock();
     }
     return true;
@@ -293,70 +270,6 @@ public final class PageTurns {
     }
     turn.allowSaves();
     return () -> turn.saved |= complete;
-  }
-
-  /** Call this if the save before a run of code could be postponed. Empty if it must not be. */
-  public Optional<PageRun> runsCode() {
-    Turn turn = turns.get();
-    if (turn == null || !turn.changes || turn.paragraph == null || turn.hasOtherJob()) {
-      return Optional.empty();
-    }
-    turn.run = newRun(turn);
-    return Optional.of(turn.run);
-  }
-
-  private PageRun newRun(Turn turn) {
-    // A run that is cancelled in the queue must not keep its note in memory.
-    WeakReference<Note> note = new WeakReference<>(turn.note);
-    Mark mark = turn.mark;
-    Consumer<String> out = turn.out;
-    return new PageRun(
-        turn.page,
-        mark,
-        turn.note.getId() + " " + turn.paragraph.getIntpText(),
-        name -> out.accept(mark.receipt(Outcome.WITNESS, Map.of("text", name))),
-        () -> save(note.get()));
-  }
-
-  /**
-   * Call this before Zeppelin queues a paragraph, on any thread. Two jobs of one paragraph cannot
-   * be told apart, so a second one gets no {@link PageRun}.
-   *
-   * @return must be run afterwards; empty if the paragraph must not be queued
-   */
-  public Optional<Runnable> submits(Paragraph paragraph) {
-    Desk desk = desks.get(paragraph.getNote());
-    if (desk == null) {
-      return Optional.of(() -> {});
-    }
-    String id = paragraph.getId();
-    Turn turn = turns.get();
-    boolean alone = desk.submitting.add(id, 1) == 0 && !isBusy(paragraph);
-    PageRun run = alone && turn != null ? turn.run : null;
-    if (run == null
-        && turn != null
-        && turn.paragraph != null
-        && Objects.requireNonNullElseGet(turn.run, () -> newRun(turn)).needsId()) {
-      desk.submitting.remove(id);
-      turn.tell(Outcome.SKIPPED, Map.of());
-      return Optional.empty();
-    }
-    if (alone) {
-      // Also replaces a run that was disabled or cancelled.
-      desk.queued.compute(id, (key, former) -> run);
-    }
-    return Optional.of(() -> desk.submitting.remove(id));
-  }
-
-  private static boolean isBusy(Paragraph paragraph) {
-    Job.Status status = paragraph.getStatus();
-    return status == Job.Status.PENDING || status == Job.Status.RUNNING;
-  }
-
-  /** Call this once when a paragraph leaves the queue. Empty unless it is of {@link #runsCode}. */
-  public Optional<PageRun> takeRun(Paragraph paragraph) {
-    return Optional.ofNullable(desks.get(paragraph.getNote()))
-        .map(desk -> desk.queued.remove(paragraph.getId()));
   }
 
   /**
@@ -399,7 +312,7 @@ public final class PageTurns {
     if (turn == null || !turn.changes) {
       return Optional.empty();
     }
-    if (turn.operation.equals("RUN_PARAGRAPH") && turn.saves > 0 && !turn.saved) {
+    if (turn.operation.startsWith("RUN_") && turn.saves > 0 && !turn.saved) {
       // Zeppelin has saved the failure of the first save as the result.
       failed("The note cannot be saved");
     } else if (turn.objected && !turn.saved) {
@@ -464,7 +377,8 @@ public final class PageTurns {
     }
     // The change stays in memory, but Zeppelin has sent it to no page. The next round saves it.
     saves.changed(turn.note.getId());
-    end(notRun ? Outcome.AGAIN : Outcome.FAILED, reason);
+    // A save that has failed may have been committed, with its job.
+    end(Outcome.FAILED, reason);
     outdated.accept(turn.note.getId());
     return true;
   }

@@ -19,7 +19,16 @@ public final class JobQueue {
           "org.apache.zeppelin.scheduler.AbstractScheduler",
           "queue");
 
+  static final NamedMember ABORTED =
+      NamedMember.field(
+          "execute the code that was started", "org.apache.zeppelin.scheduler.Job", "aborted");
+
   private JobQueue() {}
+
+  /** Decides whether the scheduler ends the job as ABORT. Calls no interpreter. */
+  public static void setAborted(Job<?> job, boolean aborted) {
+    ABORTED.write(job, aborted);
+  }
 
   /** Removes all waiting jobs and returns them. They can be submitted again. */
   @SuppressWarnings("unchecked") // Zeppelin 0.10 has a queue of raw jobs.

@@ -36,7 +36,10 @@ public final class NoteBytes {
 
   private NoteBytes() {}
 
-  /** Returns {@code note.toJson().getBytes(charset)}, with the {@link PersonalCopies}. */
+  /**
+   * Returns {@code note.toJson().getBytes(charset)}, with the {@link PersonalCopies} and {@link
+   * StoredJobs}.
+   */
   public static byte[] of(Note note, Charset charset) throws IOException {
     return of(note, charset, ClusterHooks.cluster());
   }
@@ -53,9 +56,9 @@ public final class NoteBytes {
     // As the hook in Note.toJson: no page may be halfway through a change.
     Runnable end = cluster == null ? () -> {} : cluster.notes().serializes(note);
     try (Writer writer = new BufferedWriter(new OutputStreamWriter(pieces, charset))) {
-      Optional<JsonElement> personal = PersonalCopies.stored(note, gson.get());
-      if (personal.isPresent()) {
-        gson.get().toJson(personal.get(), writer);
+      Optional<JsonElement> extended = StoredJobs.stored(note, gson.get());
+      if (extended.isPresent()) {
+        gson.get().toJson(extended.get(), writer);
       } else {
         gson.get().toJson(note, writer);
       }

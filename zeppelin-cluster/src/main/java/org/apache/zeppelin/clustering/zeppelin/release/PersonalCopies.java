@@ -68,11 +68,6 @@ public final class PersonalCopies {
     return copies(note).stream().map(copy -> copy.own).collect(Collectors.toList());
   }
 
-  /** True if a copy runs or waits. Zeppelin checks only the shared paragraphs. */
-  public static boolean areRunning(Note note) {
-    return of(note).stream().anyMatch(PersonalCopies::runsItself);
-  }
-
   /** False for a copy that only shows the status of the shared paragraph. */
   private static boolean runsItself(Paragraph own) {
     // A queued run has no date yet, but Zeppelin has cleared its result.
@@ -105,12 +100,7 @@ public final class PersonalCopies {
     return copies;
   }
 
-  /** Returns the JSON for a storage; empty if it is that of Zeppelin. Send it to no user. */
-  public static Optional<String> storedText(Note note) {
-    return NoteBytes.gson(note).flatMap(gson -> stored(note, gson).map(tree -> gson.toJson(tree)));
-  }
-
-  /** As {@link #storedText}. The tree shares its texts with the note. */
+  /** The note with its copies; empty if it has none. The tree shares its texts with the note. */
   static Optional<JsonElement> stored(Note note, Gson gson) {
     JsonArray all = new JsonArray();
     IdentityHashMap<InterpreterResult, Integer> results = new IdentityHashMap<>();
@@ -199,7 +189,7 @@ public final class PersonalCopies {
     // This name is only shown: each run of a copy first sets the user who has requested it.
     own.setAuthenticationInfo(new AuthenticationInfo(own.getUser()));
     if (isUnfinished(own) && !(shared.isRunning() && user.equals(shared.getUser()))) {
-      // A process finds a run by the id of its paragraph, and could return that of another user.
+      // This stays only if the note has no record of the job.
       own.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, LOST));
       own.setStatusWithoutNotification(Job.Status.ABORT);
     }

@@ -20,6 +20,7 @@ import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.helium.ApplicationException;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.resource.ResourceSet;
+import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
  * Lets an interpreter process say whether it has received a paragraph from a server that was lost.
@@ -28,7 +29,8 @@ import org.apache.zeppelin.resource.ResourceSet;
  * and no paragraph, it starts to record the paragraphs that carry a {@link #mark} of this sender.
  * With a mark as its id, it refuses all further paragraphs of the sender, and answers.
  *
- * <p>Once it is loaded, the process accepts each {@link #RUN_ID} once.
+ * <p>Once it is loaded, the process accepts each {@link #RUN_ID} once. Only servers of earlier
+ * releases send marks.
  */
 @TouchesZeppelin(ProcessServer.RECEIVED)
 public final class ReceivedParagraphs extends Application {
@@ -108,6 +110,9 @@ public final class ReceivedParagraphs extends Application {
 
     private final Map<String, WeakReference<Object>> byRun = new HashMap<>();
 
+    /** Personal copies and clones share the id of a paragraph, but each needs its last result. */
+    private final Map<Object, Map<String, Object>> kept = new HashMap<>();
+
     private Jobs(Map<Object, Object> byParagraph) {
       this.byParagraph = byParagraph;
     }
@@ -117,6 +122,8 @@ public final class ReceivedParagraphs extends Application {
         throws Throwable {
       if (method.getName().equals("put")) {
         receive(arguments[1]);
+      } else if (method.getName().equals("remove")) {
+        kept.remove(arguments[0]);
       } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
         return byRun.get(arguments[0]).get();
       }
@@ -140,6 +147,9 @@ public final class ReceivedParagraphs extends Application {
       if (run != null) {
         byRun.values().removeIf(known -> known.get() == null);
         byRun.put(run, new WeakReference<>(job));
+        AuthenticationInfo user = context.getAuthenticationInfo();
+        kept.computeIfAbsent(context.getParagraphId(), any -> new HashMap<>())
+            .put(context.getNoteId() + " " + (user == null ? "" : user.getUser()), job);
       }
     }
 

@@ -68,6 +68,7 @@ public final class Releases {
             Websockets.ALL,
             Websockets.session(release),
             JobQueue.QUEUE,
+            JobQueue.ABORTED,
             UnlistedGroups.NEW,
             GroupProcess.PROCESS,
             IndexWrites.ID,

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.notebook.Paragraph;
 
 /** The content of a paragraph as a browser sends it with "Run all". Immutable. */
@@ -25,6 +27,10 @@ final class PageParagraph {
     this.title = (String) sent.get("title");
     this.params = (Map<String, Object>) sent.get("params");
     this.config = (Map<String, Object>) sent.get("config");
+  }
+
+  Code codeFor(Paragraph paragraph) {
+    return Jobs.codeOf(paragraph, text).withValues(params);
   }
 
   void applyTo(Paragraph paragraph) {

@@ -3,15 +3,13 @@
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
@@ -21,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks the paragraphs that one server sends for one run, so that the next owner of the note can
- * ask the process about the last one. Thread safe; calls block.
+ * The text by which the record of a run names the job that it has sent last, for the next owner of
+ * the note. Thread safe.
  *
- * <p>A mark consists of that for {@link ReceivedParagraphs} and the interpreter group.
+ * <p>The mark of an earlier release has no id of a job, so its process must be asked about it.
  */
 @TouchesZeppelin("let a paragraph wait for a silent machine")
 final class SendMarks {
@@ -33,14 +31,12 @@ final class SendMarks {
   /** The mark of a {@code %conf} paragraph. Its only effect is set again by each owner anyway. */
   private static final String NO_PROCESS = "none";
 
+  /** Epoch, id and interpreter group. An earlier release can ask about it, and gets no answer. */
+  static final Pattern JOB = Pattern.compile("job:(\\d+):([^/]+)/(.+)", Pattern.DOTALL);
+
   private final InterpreterCluster cluster;
   private final ZeppelinProcesses processes;
   private final SilentProcesses silence;
-
-  /** The sender that each process records; empty for a process that records none. */
-  private final Map<ProcessRef, Optional<String>> senders = new HashMap<>();
-
-  private long sent;
 
   SendMarks(InterpreterCluster cluster, ZeppelinProcesses processes, SilentProcesses silence) {
     this.cluster = cluster;
@@ -49,35 +45,16 @@ final class SendMarks {
   }
 
   /**
-   * Returns the mark for the next paragraph; empty if its process cannot record it.
+   * Returns the mark of a job; empty if its process takes no ids.
    *
    * @param process null if the paragraph goes to no process
    */
-  synchronized String next(RunningProcess process) {
-    if (process == null) {
-      return NO_PROCESS;
-    }
-    long number = ++sent;
-    return senders
-        .computeIfAbsent(process.ref(), any -> newSender(process))
-        .map(sender -> ReceivedParagraphs.mark(sender, number) + "/" + process.interpreterGroupId())
-        .orElse("");
-  }
-
-  private Optional<String> newSender(RunningProcess process) {
-    String sender = UUID.randomUUID().toString();
-    try {
-      processes.recordParagraphs(process, sender);
-      return Optional.of(sender);
-    } catch (IOException | RuntimeException e) {
-      LOGGER.info("Paragraphs of a run not recorded process={}: {}", process, e.toString());
-      return Optional.empty();
-    }
-  }
-
-  /** The part of a mark that is sent with the paragraph; empty if there is none. */
-  static Optional<String> forProcess(String mark) {
-    return mark.contains("/") ? Optional.of(mark.split("/", 2)[0]) : Optional.empty();
+  static String of(JobRecord job, RunningProcess process) {
+    return process == null
+        ? NO_PROCESS
+        : job.idInProcess()
+            .map(id -> "job:" + process.epoch() + ":" + id + "/" + process.interpreterGroupId())
+            .orElse("");
   }
 
   /**
@@ -89,6 +66,10 @@ final class SendMarks {
   Arrival arrival(String paragraphId, String mark, Paragraph shown, BooleanSupplier left) {
     if (mark.equals(NO_PROCESS)) {
       return Arrival.NEVER;
+    }
+    if (JOB.matcher(mark).matches()) {
+      // If it has not arrived yet, it is sent with the same id.
+      return Arrival.ARRIVED;
     }
     String[] parts = mark.split("/", 2);
     try {

@@ -16,10 +16,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -30,8 +34,8 @@ import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.apache.zeppelin.clustering.threads.MonitorWait;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -87,6 +91,11 @@ final class ZeppelinRun implements LocalRun {
   private final Map<String, List<Runnable>> unreached = new HashMap<>();
 
   private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
+  private RunCode code = new RunCode();
+
+  /** Names the job that the former owner has sent last; empty if it is unknown. */
+  private String mark = "";
+
   private boolean continued;
 
   /** Why this server cannot continue the run; null if it can. */
@@ -121,9 +130,13 @@ final class ZeppelinRun implements LocalRun {
 
   void add(String paragraphId) {
     paragraphIds.add(paragraphId);
+    Optional.ofNullable(note.getParagraph(paragraphId))
+        .ifPresent(paragraph -> code.add(paragraphId, Jobs.codeOf(paragraph)));
   }
 
   void add(String paragraphId, PageParagraph content) {
+    Optional.ofNullable(note.getParagraph(paragraphId))
+        .ifPresent(paragraph -> code.add(paragraphId, content.codeFor(shown(paragraph))));
     add(paragraphId);
     page.put(paragraphId, content);
   }
@@ -205,6 +218,8 @@ final class ZeppelinRun implements LocalRun {
     if (begun) {
       return;
     }
+    code = runs.jobs().listOf(note).addRun(run.id(), code);
+    code.committed();
     if (setup.mode == RunSetup.Mode.NOTE) {
       note.setIsolatedMode(isolated);
       note.setStartTime(setup.startTime);
@@ -215,10 +230,7 @@ final class ZeppelinRun implements LocalRun {
     begun = true;
   }
 
-  /**
-   * Saves the texts of the browser. Call this before the run is committed, because the next owner
-   * runs the saved texts.
-   */
+  /** Saves the browser's request with its texts. Call this before the run is committed. */
   void savePage() throws IOException {
     page.forEach(
         (id, content) -> {
@@ -231,9 +243,9 @@ final class ZeppelinRun implements LocalRun {
             applyForNow(id, content, paragraph);
           }
         });
-    if (!unreached.isEmpty()) {
-      runs.save(note, user);
-    }
+    code.request(user.getUser(), paragraphIds);
+    runs.jobs().listOf(note).addRun(run.id(), code);
+    runs.save(note, user);
   }
 
   private void applyForNow(String id, PageParagraph content, Paragraph paragraph) {
@@ -244,11 +256,11 @@ final class ZeppelinRun implements LocalRun {
 
   /** Zeppelin changes only the paragraphs that a run reaches. */
   void takeBackPage() {
-    if (!unreached.isEmpty()) {
-      unreached.values().forEach(changes -> changes.forEach(Runnable::run));
-      unreached.clear();
-      runs.changed(note);
-    }
+    runs.jobs().listOf(note).removeRun(run.id());
+    unreached.values().forEach(changes -> changes.forEach(Runnable::run));
+    unreached.clear();
+    // The stored note can also have code, parameters or processes of the run.
+    runs.changed(note);
   }
 
   @Override
@@ -290,13 +302,10 @@ final class ZeppelinRun implements LocalRun {
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;
     }
-    Optional<String> refusal;
-    do {
-      if (!awaitLease(control)) {
-        return Step.DONE;
-      }
-      refusal = refusal(paragraphId);
-    } while (refusal.isPresent() && !runs.owns(note.getId()));
+    Optional<String> refusal = awaitRefusal(paragraphId, control);
+    if (control.left()) {
+      return Step.DONE;
+    }
     if (refusal.isPresent()) {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
@@ -307,26 +316,18 @@ final class ZeppelinRun implements LocalRun {
     }
     unreached.remove(paragraphId);
     Paragraph executed = prepare(paragraph);
-    Map<String, Object> former = paragraph.settings.getParams();
-    try {
-      boolean found = true;
-      if (setup.mode == RunSetup.Mode.NOTE) {
-        if (!parameters.given.isEmpty()) {
-          paragraph.settings.setParams(parameters.given);
-        }
-        found = useSchedulerOfNote(paragraph);
-      }
-      boolean first = isolated || (executed.getDateStarted() == null && !isPersonal());
-      Execution execution = new Execution(executed, control, first);
-      Step step =
-          execution.await(
-              () -> note.run(paragraphId, null, false, isPersonal() ? user.getUser() : null));
-      return found ? step : new Step(Step.Kind.PASSED, recordedError(executed));
-    } finally {
-      if (setup.mode == RunSetup.Mode.NOTE) {
-        paragraph.settings.setParams(former);
-      }
-    }
+    AuthenticationInfo actor = userOf(paragraph);
+    boolean permitted = setup.permitted && setup.mode != RunSetup.Mode.CALL;
+    boolean first = isolated || (executed.getDateStarted() == null && !isPersonal());
+    return new Execution(
+            runs.jobs().step(executed, codeOf(executed), actor, permitted), control, first)
+        .await();
+  }
+
+  private Code codeOf(Paragraph paragraph) {
+    return code.of(paragraph.getId())
+        .orElseGet(() -> Jobs.codeOf(paragraph))
+        .withValues(parameters.given);
   }
 
   /**
@@ -345,12 +346,23 @@ final class ZeppelinRun implements LocalRun {
     return true;
   }
 
+  private Optional<String> awaitRefusal(String paragraphId, RunControl control) {
+    Optional<String> refusal;
+    do {
+      if (!awaitLease(control)) {
+        return Optional.of("The run has left this server.");
+      }
+      refusal = refusal(paragraphId);
+    } while (refusal.isPresent() && !runs.owns(note.getId()));
+    return refusal;
+  }
+
   private Optional<String> refusal(String paragraphId) {
     if (obstacle != null) {
       return Optional.of(
           "The run was not continued on another server: " + obstacle + ". Run the note again.");
     }
-    boolean checks = setup.permitted && (continued || setup.mode == RunSetup.Mode.PAGE);
+    boolean checks = setup.permitted && (continued || setup.mode != RunSetup.Mode.CALL);
     Optional<AuthenticationInfo> actor =
         Optional.ofNullable(setup.users.get(paragraphId))
             .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
@@ -383,37 +395,30 @@ final class ZeppelinRun implements LocalRun {
     }
   }
 
-  /** Returns the copy of the paragraph that runs. */
-  private Paragraph prepare(Paragraph paragraph) {
-    Optional<PageParagraph> content = Optional.ofNullable(page.get(paragraph.getId()));
-    content.ifPresent(sent -> sent.applyTo(paragraph));
-    if (setup.mode != RunSetup.Mode.CALL) {
-      paragraph.setAuthenticationInfo(user);
-    } else if (continued) {
-      paragraph.setAuthenticationInfo(
-          runs.withPresentRoles(setup.users.getOrDefault(paragraph.getId(), user.getUser())));
-    }
-    if (!isPersonal()) {
-      return paragraph;
-    }
-    Paragraph own = paragraph.getUserParagraph(user.getUser());
-    content.ifPresent(sent -> sent.applyTo(own));
-    own.setAuthenticationInfo(user);
-    return own;
+  /** The object that shows the paragraph's job. */
+  private Paragraph shown(Paragraph paragraph) {
+    return isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph;
   }
 
-  /** Returns false if the paragraph has no interpreter. */
-  private boolean useSchedulerOfNote(Paragraph paragraph) {
-    try {
-      Interpreter interpreter = paragraph.getBindedInterpreter();
-      if (interpreter != null) {
-        interpreter.setProperty(".execution.mode", "note");
-        interpreter.setProperty(".noteId", note.getId());
-      }
-      return true;
-    } catch (InterpreterNotFoundException e) {
-      return false;
+  private AuthenticationInfo userOf(Paragraph paragraph) {
+    if (setup.mode != RunSetup.Mode.CALL) {
+      return user;
     }
+    return continued
+        ? runs.withPresentRoles(setup.users.getOrDefault(paragraph.getId(), user.getUser()))
+        : paragraph.getAuthenticationInfo();
+  }
+
+  /** Sets date and user as Zeppelin does, but keeps later edits. Returns {@link #shown}. */
+  private Paragraph prepare(Paragraph paragraph) {
+    AuthenticationInfo actor = userOf(paragraph);
+    for (Paragraph each : List.of(paragraph, shown(paragraph))) {
+      Optional.ofNullable(page.get(each.getId()))
+          .filter(sent -> sent.isIn(each))
+          .ifPresent(sent -> sent.applyTo(each));
+      each.setAuthenticationInfo(actor);
+    }
+    return shown(paragraph);
   }
 
   @Override
@@ -422,6 +427,7 @@ final class ZeppelinRun implements LocalRun {
     Arrival arrival =
         marks.arrival(paragraphId, mark, paragraph, () -> lost() || givesUp.getAsBoolean());
     gaveUp = givesUp.getAsBoolean();
+    this.mark = mark;
     confirmed = arrival == Arrival.ARRIVED;
     // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
     if (arrival == Arrival.NEVER
@@ -446,22 +452,30 @@ final class ZeppelinRun implements LocalRun {
       return new Step(Step.Kind.LOST, PERSONAL_LOSS);
     }
     Paragraph executed = prepare(paragraph);
-    if (setup.mode == RunSetup.Mode.NOTE) {
-      useSchedulerOfNote(executed);
-    }
-    Execution execution = new Execution(executed, control, false);
-    execution.recovers = true;
-    execution.sentBefore = true;
-    return execution.await(
-        () -> {
-          runs.recovery().continueRun(note.getId(), executed);
-          execution.found = true;
-        });
+    Matcher sent = SendMarks.JOB.matcher(mark);
+    boolean known = sent.matches();
+    Optional<String> refusal = awaitRefusal(paragraphId, control);
+    ParagraphJob job =
+        runs.jobs()
+            .continued(
+                executed,
+                codeOf(executed),
+                userOf(paragraph),
+                known ? sent.group(2) : "",
+                known ? sent.group(3) : null,
+                known ? Long.parseLong(sent.group(1)) : JobRecord.ANY_PROCESS);
+    refusal.ifPresent(job.record()::forbid);
+    return new Execution(job, control, false).await();
   }
 
   private Step step(Paragraph paragraph) {
     if (paragraph.getStatus() == Job.Status.FINISHED) {
-      return Step.DONE;
+      // Zeppelin also calls a killed shell finished, and code that breaks off within a statement.
+      InterpreterResult result = paragraph.getReturn();
+      return result != null && result.code() == InterpreterResult.Code.INCOMPLETE
+          ? new Step(
+              Step.Kind.ERROR, "The paragraph did not reach its end: " + recordedError(paragraph))
+          : Step.DONE;
     }
     if (paragraph.getStatus() == Job.Status.ABORT) {
       return runs.isStopping()
@@ -513,8 +527,7 @@ final class ZeppelinRun implements LocalRun {
   public void report(String paragraphId, String error) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
-      runs.recovery()
-          .fail(isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph, error);
+      runs.recovery().fail(shown(paragraph), error);
     }
   }
 
@@ -561,48 +574,25 @@ final class ZeppelinRun implements LocalRun {
     if (setup.mode != RunSetup.Mode.CALL) {
       note.setRunning(false);
     }
-    if (isolated || !parameters.given.isEmpty()) {
-      // The stored note still names the processes of the run, or has its parameters.
-      runs.changed(note);
-    }
   }
 
-  /** The execution of one paragraph. Zeppelin's thread for the paragraph calls it too. */
+  /** The job of one paragraph. Zeppelin's thread for the job calls it too. */
   final class Execution {
+
+    private final ParagraphJob job;
     private final Paragraph paragraph;
     private final RunControl control;
     private final boolean first;
-    private boolean recovers;
-    private boolean returned;
 
-    private volatile String mark = "";
-
-    /** True if a former owner has sent the paragraph. */
-    private boolean sentBefore;
-
-    /** True when an abort of that paragraph reaches its process. */
-    private volatile boolean found;
-
-    private volatile boolean stoppedByUser;
-
-    private Execution(Paragraph paragraph, RunControl control, boolean first) {
-      this.paragraph = paragraph;
+    private Execution(ParagraphJob job, RunControl control, boolean first) {
+      this.job = job;
+      this.paragraph = job.shown();
       this.control = control;
       this.first = first;
     }
 
-    @SuppressWarnings("ReferenceEquality") // A reloaded note has equal paragraphs.
-    boolean isOf(Paragraph other) {
-      return paragraph == other;
-    }
-
-    String mark() {
-      return mark;
-    }
-
-    /** True while this server looks for the process to which the paragraph was sent. */
-    boolean looksFor(Paragraph other) {
-      return isOf(other) && sentBefore && !found;
+    boolean isOf(ParagraphJob other) {
+      return job.equals(other);
     }
 
     @SuppressWarnings("ReferenceEquality") // A reloaded note is equal.
@@ -610,123 +600,119 @@ final class ZeppelinRun implements LocalRun {
       return note == other;
     }
 
-    /** Called before a user aborts the paragraph. */
-    void aborts() {
-      stoppedByUser = true;
+    /** True if a user's stop ends the run, and the next owner could not learn that otherwise. */
+    boolean isStoppedUnsent() {
+      return job.isStoppedByUser()
+          && !job.record().isSent()
+          && setup.mode != RunSetup.Mode.CALL
+          && !isPersonal();
     }
 
     /** True unless a former owner has sent the paragraph, and has committed that. */
     boolean commits() {
-      return !sentBefore;
+      return !job.record().isContinued();
     }
 
     /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
     OptionalLong sends(RunningProcess process) throws IOException {
       try {
-        mark = sentBefore ? "" : marks.next(process);
-        control.sends(stamp(paragraph.getDateStarted()), first, process, mark);
+        control.sends(
+            stamp(paragraph.getDateStarted()), first, process, SendMarks.of(job.record(), process));
         return commits() ? OptionalLong.of(control.version()) : OptionalLong.empty();
       } catch (IOException e) {
         if (control.cancelled()) {
-          QueuedRun.cancel(paragraph);
+          job.cancel();
         }
         throw e;
       }
     }
 
-    /** Called when the paragraph has its result. Zeppelin sets the status a moment later. */
-    synchronized void returned() {
-      returned = true;
-      notifyAll();
-      forgetIfLeft();
+    /** Called before the result is saved. The next owner does not need the code any more. */
+    void returned() {
+      code.remove(paragraph.getId());
     }
 
-    /** Until its paragraph has returned, an execution must be there to refuse that it is sent. */
-    private synchronized void forgetIfLeft() {
-      if (returned && (gaveUp || control.left())) {
-        runs.executions().remove(note.getId(), this);
+    private Step await() {
+      Map<String, Object> former = paragraph.settings.getParams();
+      boolean whole = setup.mode == RunSetup.Mode.NOTE;
+      Optional<Interpreter> interpreter = whole ? job.interpreter() : Optional.empty();
+      if (interpreter.isPresent()) {
+        interpreter.get().setProperty(".execution.mode", "note");
+        interpreter.get().setProperty(".noteId", note.getId());
       }
-    }
-
-    boolean isAwaited() {
-      return !gaveUp;
-    }
-
-    private Step giveUp() {
-      gaveUp = true;
-      if (QueuedRun.is(paragraph)) {
-        // Zeppelin drops a cancelled paragraph from its queue, so that it never returns.
-        runs.executions().remove(note.getId(), this);
+      if (!parameters.given.isEmpty()) {
+        paragraph.settings.setParams(parameters.given);
       }
-      forgetIfLeft();
-      return new Step(Step.Kind.ABORTED, "");
-    }
-
-    private Step await(Runnable start) {
       runs.executions().put(note.getId(), this);
-      start.run();
-      boolean aborted = false;
-      while (!paragraph.getStatus().isCompleted()) {
-        if (control.left()) {
-          forgetIfLeft();
-          return Step.DONE;
+      job.hold();
+      try {
+        Optional<Step> early = awaitJob();
+        if (early.isPresent()) {
+          return early.get();
         }
-        if (paragraph.getStatus().isRunning()) {
-          control.arrived();
-          recovers = false;
+        if (whole && interpreter.isEmpty()) {
+          return new Step(Step.Kind.PASSED, recordedError(paragraph));
         }
-        if (!aborted && control.cancelled()) {
-          aborted = true;
-          awaitCancel();
+        return job.isStoppedByUser() ? step(paragraph).afterStop() : step(paragraph).withoutStop();
+      } finally {
+        // Without its execution, the job would be sent without a commit.
+        job.record().forbid("The paragraph was not run: its run has ended or left this server.");
+        runs.executions().remove(note.getId(), this);
+        if (whole) {
+          paragraph.settings.setParams(former);
         }
-        if (aborted && control.givesUp()) {
-          return giveUp();
-        }
-        pause();
+        job.release();
       }
-      runs.executions().remove(note.getId(), this);
-      // Zeppelin holds this lock from the last status until it has saved the result.
-      synchronized (paragraph) {
-        return stoppedByUser ? step(paragraph).afterStop() : step(paragraph).withoutStop();
+    }
+
+    /** Returns a step if the run does not wait for the end of the job. */
+    private Optional<Step> awaitJob() {
+      boolean cancelled = control.cancelled();
+      if (cancelled) {
+        job.cancel();
+      }
+      job.start();
+      // Without an id, only a job that is seen running is known to be that of this run.
+      boolean unsure = !commits() && !confirmed;
+      try {
+        while (!job.awaitEnd(unsure ? SOON_MILLIS : CHECK_MILLIS)) {
+          if (control.left()) {
+            return Optional.of(Step.DONE);
+          }
+          if (job.hasParagraph() && paragraph.isRunning()) {
+            control.arrived();
+            unsure = false;
+          }
+          if (!cancelled && control.cancelled()) {
+            cancelled = true;
+            awaitCancel();
+          }
+          if (cancelled && control.givesUp()) {
+            gaveUp = true;
+            return Optional.of(new Step(Step.Kind.ABORTED, ""));
+          }
+        }
+        return Optional.empty();
+      } catch (InterruptedException e) {
+        // The run then leaves this server.
+        Thread.currentThread().interrupt();
+        return Optional.of(Step.DONE);
       }
     }
 
     /** The call to the process can hang like the paragraph, and has no timeout. */
-    private void awaitCancel() {
+    private void awaitCancel() throws InterruptedException {
       Thread call = DaemonThreads.start("cluster-run-cancel", this::cancel);
-      try {
-        while (call.isAlive() && !control.givesUp() && !control.left()) {
-          call.join(CHECK_MILLIS);
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      while (call.isAlive() && !control.givesUp() && !control.left()) {
+        call.join(CHECK_MILLIS);
       }
     }
 
     private void cancel() {
       try {
-        if (!sentBefore && QueuedRun.is(paragraph)) {
-          QueuedRun.cancel(paragraph);
-        } else {
-          paragraph.abort();
-        }
+        job.cancel();
       } catch (RuntimeException e) {
         LOGGER.warn("Paragraph of a cancelled run not cancelled {}", run, e);
-      }
-    }
-
-    private void pause() {
-      synchronized (this) {
-        if (!returned) {
-          long millis = recovers ? SOON_MILLIS : CHECK_MILLIS;
-          MonitorWait.until(this, () -> returned, millis, System::nanoTime);
-          return;
-        }
-      }
-      synchronized (paragraph) {
-        // The hook on the last status signals.
-        MonitorWait.until(
-            paragraph, () -> paragraph.getStatus().isCompleted(), SOON_MILLIS, System::nanoTime);
       }
     }
   }

@@ -24,6 +24,8 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
@@ -33,7 +35,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
-import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -49,6 +50,8 @@ import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -57,7 +60,6 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -81,7 +83,10 @@ public final class ZeppelinRuns implements LocalRuns {
 
     DelayedSaves delayedSaves();
 
-    RequestSaves saves();
+    Jobs paragraphJobs();
+
+    /** Gives the calling thread's page its receipt, because the run keeps that thread. */
+    void accepted();
 
     PostponedSaves postponedSaves();
 
@@ -198,6 +203,9 @@ public final class ZeppelinRuns implements LocalRuns {
     try {
       Note note = note(noteId);
       Run run = coordinator.newRun(noteId, Run.Trigger.BROWSER, user.getUser()).build();
+      if (sent == null) {
+        member.accepted();
+      }
       Optional<Run> ended =
           sent == null
               ? coordinator.run(run, wholeNote(note, run, user, false, Map.of()))
@@ -218,9 +226,7 @@ public final class ZeppelinRuns implements LocalRuns {
     if (coordinator.isRunning(note.getId())) {
       throw new AlreadyRunningException(note.getId());
     }
-    RunSetup setup = new RunSetup(RunSetup.Mode.PAGE);
-    setup.permitted = true;
-    ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, false);
+    ZeppelinRun execution = ofPage(note, run, user);
     for (Map<String, Object> paragraph : sent) {
       if (paragraph.get("id") != null) {
         execution.add((String) paragraph.get("id"), new PageParagraph(paragraph));
@@ -228,11 +234,61 @@ public final class ZeppelinRuns implements LocalRuns {
     }
     try {
       execution.savePage();
+      member.accepted();
       return coordinator.run(run, execution);
-    } catch (AlreadyRunningException e) {
+    } catch (IOException | RuntimeException e) {
       execution.takeBackPage();
       throw e;
     }
+  }
+
+  private ZeppelinRun ofPage(Note note, Run run, AuthenticationInfo user) {
+    RunSetup setup = new RunSetup(RunSetup.Mode.PAGE);
+    setup.permitted = true;
+    return new ZeppelinRun(this, note, run, user, setup, false);
+  }
+
+  /** Starts the run that a page has got its receipt for, if the former owner has not. */
+  public void startPromised(Note note) {
+    JobList list = jobs().listOf(note);
+    list.takeInheritedRuns()
+        .forEach(
+            (runId, code) -> {
+              Optional<Run> known = coordinator.find(note.getId(), runId);
+              boolean goesOn =
+                  known.isPresent()
+                      ? known.get().outcome() == Run.Outcome.RUNNING
+                      : !code.requested().isEmpty() && startPromised(note, runId, code);
+              if (!goesOn) {
+                list.removeRun(runId);
+                changed(note);
+              }
+            });
+  }
+
+  private boolean startPromised(Note note, String runId, RunCode code) {
+    List<String> paragraphIds = code.requested();
+    Run.Builder run = coordinator.newRun(runId, note.getId(), Run.Trigger.BROWSER, code.user());
+    String reason = "its server was lost";
+    try {
+      // A shared storage can have an older file, whose run has left the history.
+      if (services.storage().isPresent()) {
+        ZeppelinRun execution = ofPage(note, run.build(), withPresentRoles(code.user()));
+        paragraphIds.forEach(execution::add);
+        coordinator.runInBackground(run.build(), execution);
+        return true;
+      }
+    } catch (IOException | RuntimeException e) {
+      reason = e.getMessage();
+    }
+    if (coordinator.find(note.getId(), runId).isPresent()) {
+      return true;
+    }
+    String error = "The run of this note was not started: " + reason + ". Run the note again.";
+    coordinator.notStarted(run, Run.Outcome.FAILED, error);
+    Optional.ofNullable(note.getParagraph(paragraphIds.get(0)))
+        .ifPresent(first -> recovery().fail(first, error));
+    return false;
   }
 
   /**
@@ -450,9 +506,8 @@ public final class ZeppelinRuns implements LocalRuns {
    * @return the log index of the commit for a paragraph of a run; empty if there was none
    * @throws InterpreterException if the paragraph belongs to a run that must not send it
    */
-  public OptionalLong sends(Paragraph paragraph, RunningProcess process)
-      throws InterpreterException {
-    Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
+  public OptionalLong sends(ParagraphJob job, RunningProcess process) throws InterpreterException {
+    Optional<ZeppelinRun.Execution> execution = executionOf(job);
     try {
       return execution.isPresent() ? execution.get().sends(process) : OptionalLong.empty();
     } catch (IOException e) {
@@ -461,23 +516,16 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /** True if {@link #sends} is going to commit something for the paragraph. */
-  public boolean commitsFor(Paragraph paragraph) {
-    return executionOf(paragraph).filter(ZeppelinRun.Execution::commits).isPresent();
-  }
-
-  /** The mark that the request for this paragraph must carry, after {@link #sends}. */
-  public Optional<String> mark(Paragraph paragraph) {
-    return executionOf(paragraph).map(ZeppelinRun.Execution::mark).flatMap(SendMarks::forProcess);
+  public boolean commitsFor(ParagraphJob job) {
+    return executionOf(job).filter(ZeppelinRun.Execution::commits).isPresent();
   }
 
   /** Called when the calling thread has the result of a paragraph. */
-  public void returned(Paragraph paragraph) {
-    Optional<ZeppelinRun.Execution> execution = executionOf(paragraph);
+  public void returned(ParagraphJob job) {
+    Optional<ZeppelinRun.Execution> execution = executionOf(job);
     if (execution.isPresent()) {
-      if (execution.get().isAwaited()) {
-        // This thread saves the result next. The next commit of the run can include that.
-        member.postponedSaves().allow(paragraph.getNote().getId());
-      }
+      // This thread saves the result next. The next commit of the run can include that.
+      member.postponedSaves().allow(job.shown().getNote().getId());
       execution.get().returned();
     }
   }
@@ -502,26 +550,21 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Called before each abort of a paragraph. A user's abort cancels the run if it has this
-   * paragraph before it, but executes none on this server yet. Zeppelin would then reach neither
-   * the run nor the process.
+   * Called before a user aborts a paragraph. That cancels the run if it has this paragraph before
+   * it, but executes none on this server yet. Zeppelin would then reach neither the run nor the
+   * process.
    *
    * @return false if Zeppelin must abort the paragraph
    */
   public boolean cancelsInstead(Paragraph paragraph) throws IOException {
     Note note = paragraph.getNote();
-    if (note == null || note.isRemoved() || !member.saves().controlsRun(note.getId())) {
-      return false;
-    }
     String noteId = note.getId();
-    executionOf(paragraph).ifPresent(ZeppelinRun.Execution::aborts);
-    ZeppelinRun.Execution execution = executions.get(noteId);
-    Job.Status status = paragraph.getStatus();
-    // A paragraph that was read as running has no interpreter.
-    boolean scheduled =
-        status.isPending() || (status.isRunning() && paragraph.getInterpreter() != null);
-    boolean missed =
-        (execution == null || !execution.isIn(note)) ? !scheduled : execution.looksFor(paragraph);
+    Optional<ZeppelinRun.Execution> execution =
+        Optional.ofNullable(executions.get(noteId)).filter(present -> present.isIn(note));
+    if (execution.filter(ZeppelinRun.Execution::isStoppedUnsent).isPresent()) {
+      coordinator.cancelPresent(noteId);
+    }
+    boolean missed = execution.isEmpty() && Jobs.recordsOf(paragraph).isEmpty();
     if (missed && owns(noteId) && coordinator.hasAhead(noteId, paragraph.getId())) {
       coordinator.cancelPresent(noteId);
       return true;
@@ -529,11 +572,14 @@ public final class ZeppelinRuns implements LocalRuns {
     return false;
   }
 
-  private Optional<ZeppelinRun.Execution> executionOf(Paragraph paragraph) {
-    return Optional.ofNullable(paragraph)
-        .map(Paragraph::getNote)
-        .map(note -> executions.get(note.getId()))
-        .filter(execution -> execution.isOf(paragraph));
+  private Optional<ZeppelinRun.Execution> executionOf(ParagraphJob job) {
+    return Optional.ofNullable(job)
+        .map(present -> executions.get(present.shown().getNote().getId()))
+        .filter(execution -> execution.isOf(job));
+  }
+
+  Jobs jobs() {
+    return member.paragraphJobs();
   }
 
   @Override
@@ -570,7 +616,7 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /** A lapsed lease, or a release of the note that fails, is no loss. */
-  boolean hasLost(String noteId) {
+  public boolean hasLost(String noteId) {
     NoteOwners owners = member.openNotes().owners();
     Servers servers = services.servers();
     return !owners.keeps(noteId)
@@ -587,7 +633,7 @@ public final class ZeppelinRuns implements LocalRuns {
     return mayRun(noteId, NoteRights.names(user));
   }
 
-  AuthenticationInfo withPresentRoles(String user) {
+  public AuthenticationInfo withPresentRoles(String user) {
     return new AuthenticationInfo(user, roles.apply(user), "");
   }
 

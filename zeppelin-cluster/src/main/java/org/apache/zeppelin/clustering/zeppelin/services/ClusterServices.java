@@ -320,6 +320,11 @@ public final class ClusterServices {
     return "0.1.0-SNAPSHOT";
   }
 
+  /** Differs in a cluster that was restored from a backup. */
+  public String clusterId() {
+    return metadataServer.identity().toString();
+  }
+
   public Metadata metadata() {
     return metadata;
   }

@@ -8,7 +8,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.doNothing;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.times;
@@ -45,6 +45,7 @@ import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -372,8 +373,8 @@ public class FormerProcessesTest {
               "zeppelin.interpreter.localRepo", "local-repo",
               "zeppelin.interpreter.result.cache", "3600");
       client.createInterpreter(GROUP, "session", Sharing.class.getName(), properties, "user");
-      assertEquals(Map.of(), former.recordParagraphs(client, "crashed"));
-      assertEquals(Map.of(), former.recordParagraphs(client, "paused"));
+      former.askReceived(client, "crashed", "");
+      former.askReceived(client, "paused", "");
       String first = ReceivedParagraphs.mark("paused", 1);
       String late = ReceivedParagraphs.mark("paused", 2);
       String sent = ReceivedParagraphs.mark("crashed", 1);
@@ -427,6 +428,10 @@ public class FormerProcessesTest {
     }
   }
 
+  private static JobRecord job(int number) {
+    return new JobRecord(ReceivedParagraphs.mark("owner", number), "p", "ann", false, null);
+  }
+
   /** What the network does with a request. */
   private enum Fate {
     ARRIVES,
@@ -440,7 +445,9 @@ public class FormerProcessesTest {
   private static final class Unreliable extends RemoteInterpreterService.Client {
     private final Map<Integer, List<RemoteInterpreterContext>> late = new HashMap<>();
     private final Deque<Fate> fates = new ArrayDeque<>();
+    private final Paragraph paragraph = mock(Paragraph.class);
     private int requests;
+    private int jobs;
 
     Unreliable(TSocket socket) throws TException {
       super(new TBinaryProtocol(socket));
@@ -490,6 +497,12 @@ public class FormerProcessesTest {
 
     /** Runs the paragraph with as many attempts as it needs, and returns its text. */
     String run(CurrentParagraph current, ParagraphSends sends, Fate... next) throws TException {
+      return run(current, sends, job(++jobs), next);
+    }
+
+    String run(CurrentParagraph current, ParagraphSends sends, JobRecord job, Fate... next)
+        throws TException {
+      current.begin(paragraph, job);
       fates.clear();
       fates.addAll(List.of(next));
       current.reaches(
@@ -499,6 +512,7 @@ public class FormerProcessesTest {
             new RemoteInterpreterContext(
                 "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", Map.of());
         try {
+          job.bind(1, sends.prepare(this));
           return sends
               .interpret(this, "session", Counting.class.getName(), "count", context)
               .getMsg()
@@ -517,8 +531,7 @@ public class FormerProcessesTest {
     interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
     ParagraphSends.Permission permission = mock(ParagraphSends.Permission.class);
-    ParagraphSends sends =
-        new ParagraphSends(current, (process, client) -> former.refusesRepeats(client), permission);
+    ParagraphSends sends = new ParagraphSends(current, former::refusesRepeats, permission);
     try (TSocket socket = new TSocket(HOST, port)) {
       Unreliable client = new Unreliable(socket);
       int runs = 0;
@@ -530,12 +543,23 @@ public class FormerProcessesTest {
             client.run(current, sends, fates.toArray(new Fate[0])));
       }
 
-      Paragraph cancelled = mock(Paragraph.class);
-      when(cancelled.isAborted()).thenReturn(true);
-      current.begin(cancelled);
+      // Each next owner sends the job again, of which only the first has arrived.
+      for (int number : List.of(runs, 1_000, 1_000)) {
+        JobRecord inherited = job(number);
+        inherited.bind(1, true);
+        inherited.inherit();
+        assertEquals(
+            (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, inherited));
+      }
+      runs++;
+
+      when(client.paragraph.isAborted()).thenReturn(false, true, false);
       assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
-      current.end();
-      doThrow(new InterpreterException("another owner")).when(permission).require();
+      doNothing()
+          .doThrow(new InterpreterException("another owner"))
+          .doNothing()
+          .when(permission)
+          .require();
       assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
       assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
     }
@@ -546,12 +570,11 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
-    Paragraph paragraph = mock(Paragraph.class);
-    current.begin(paragraph);
+
     ParagraphSends sends =
         new ParagraphSends(
             current,
-            (process, client) -> {
+            client -> {
               throw new TTransportException("closed by the process");
             },
             () -> {});
@@ -559,7 +582,7 @@ public class FormerProcessesTest {
       Unreliable client = new Unreliable(socket);
       assertEquals("1 {}", client.run(current, sends));
       assertTrue(client.run(current, sends, Fate.LOST).startsWith(ParagraphSends.BROKEN));
-      when(paragraph.getStatus()).thenReturn(Job.Status.RUNNING);
+      when(client.paragraph.getStatus()).thenReturn(Job.Status.RUNNING);
       assertEquals("2 {}", client.run(current, sends, Fate.ANSWER_LOST));
     }
   }

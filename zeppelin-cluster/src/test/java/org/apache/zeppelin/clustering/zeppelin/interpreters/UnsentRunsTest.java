@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -58,7 +59,7 @@ public class UnsentRunsTest {
     paragraph.setInterpreter(interpreter);
     paragraph.setStatus(Job.Status.PENDING);
     when(cluster.findExisting(eq(GROUP), any())).thenReturn(Optional.empty());
-    current.begin(paragraph);
+    current.begin(paragraph, null);
   }
 
   @Test
@@ -80,10 +81,10 @@ public class UnsentRunsTest {
   /** The server that was lost has sent the run. */
   @Test
   public void aContinuedRunDoesNotBeginAgain() {
-    properties.put(CurrentParagraph.RECOVER, "true");
-    current.begin(paragraph);
-    // Zeppelin removes the property before the run ends.
-    properties.clear();
+    JobRecord job = new JobRecord("", "p", "ann", false, null);
+    job.bind(5, true);
+    job.inherit();
+    current.begin(paragraph, job);
     current.needs(process(5));
     assertFalse(runs.canBeginAgain());
   }

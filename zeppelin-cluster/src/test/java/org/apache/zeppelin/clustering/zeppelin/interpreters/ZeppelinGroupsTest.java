@@ -173,7 +173,7 @@ public class ZeppelinGroupsTest {
     sessionOfAnn(mock(RemoteInterpreter.class), new OneByOne());
     // Has no interpreter while it waits until its second process has been stopped.
     Paragraph run = mock(Paragraph.class);
-    current.begin(run);
+    current.begin(run, null);
     current.needs(process(4));
     assertTrue(current.beginAgain("ann"));
     groups.forgetSession(GROUP, 5, "ann");
@@ -186,7 +186,7 @@ public class ZeppelinGroupsTest {
   public void aRunThatHasBegunAgainContinuesWhenAnotherSessionIsClosed() {
     sessionOfAnn(mock(RemoteInterpreter.class), new OneByOne());
     Paragraph run = mock(Paragraph.class);
-    current.begin(run);
+    current.begin(run, null);
     current.needs(process(4));
     assertTrue(current.beginAgain("bob"));
     groups.forgetSession(GROUP, 5, "ann");

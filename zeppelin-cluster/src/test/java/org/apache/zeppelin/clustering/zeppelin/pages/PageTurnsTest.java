@@ -27,7 +27,6 @@ import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -175,6 +174,7 @@ public class PageTurnsTest {
     changeOwner();
     assertEquals(2, open(3));
     assertTrue(admit("RUN_ALL_PARAGRAPHS", "change page 3 4"));
+    notes.save(ID);
     changeOwner();
     assertEquals(4, open(5));
   }
@@ -184,7 +184,7 @@ public class PageTurnsTest {
     assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
     turns.saveBegins(note);
     assertTrue(turns.failed("disk full"));
-    assertEquals(List.of("again"), told("outcome"));
+    assertEquals("the save may have been committed", List.of("failed"), told("outcome"));
     assertEquals(List.of(ID), outdated);
     assertEquals(0, open(3));
     assertFalse("the text of the run is only in memory", saves.has(ID));
@@ -197,101 +197,16 @@ public class PageTurnsTest {
     notes.save(ID);
     turns.executed();
     turns.end();
-    assertEquals(List.of("again"), told("outcome"));
+    assertEquals(List.of("failed"), told("outcome"));
+    assertEquals(0, open(3));
   }
 
   @Test
-  public void onlyTheJobOfThePageGetsItsRun() throws IOException {
-    Paragraph paragraph = note.getParagraph("p");
-
-    for (Job.Status status : List.of(Job.Status.PENDING, Job.Status.ABORT)) {
-      when(paragraph.getStatus()).thenReturn(Job.Status.READY);
-      assertTrue(admit("RUN_PARAGRAPH", "change page 1 2 @2:"));
-      PageRun run = turns.runsCode().orElseThrow();
-      turns.submits(paragraph).orElseThrow().run();
-      turns.discard();
-      when(paragraph.getStatus()).thenReturn(status);
-      turns.submits(paragraph).orElseThrow().run();
-      assertEquals(status.isPending() ? run : null, turns.takeRun(paragraph).orElse(null));
-      assertEquals(Optional.empty(), turns.takeRun(paragraph));
-    }
-  }
-
-  @Test
-  public void repeatedRunIsRefusedBeforeItChangesTheTextOfAnotherJob() throws IOException {
-    String mark = runMark(true, "python");
-    when(note.isPersonalizedMode()).thenReturn(true);
-    assertFalse(admit("RUN_PARAGRAPH", mark));
-    when(note.isPersonalizedMode()).thenReturn(false);
-    Runnable queued = turns.submits(note.getParagraph("p")).orElseThrow();
-    assertFalse(admit("RUN_PARAGRAPH", mark));
-    queued.run();
-    when(note.getParagraph("p").getStatus()).thenReturn(Job.Status.PENDING);
-    assertFalse(admit("RUN_PARAGRAPH", mark));
+  public void aRunThatAnEarlierReleaseMayHaveBegunUnsavedIsNotRepeated() throws IOException {
+    assertFalse(admit("RUN_PARAGRAPH", "change page 1 3 @2:python=1"));
     assertEquals(List.of("refused"), told("outcome"));
-    when(note.getParagraph("p").getStatus()).thenReturn(Job.Status.FINISHED);
-    assertTrue(admit("RUN_PARAGRAPH", mark));
-  }
-
-  @Test
-  public void runThatNeedsItsIdIsNeverQueuedWithoutIt() throws Exception {
-    for (boolean repeated : List.of(true, false)) {
-      for (int enters = repeated ? 1 : 0; enters < 4; enters++) {
-        for (int queues = enters; queues < 4; queues++) {
-          raceWithAnotherRun(repeated, enters, queues);
-        }
-      }
-    }
-  }
-
-  /** Another thread enters and leaves {@code execute} before the given steps of the page. */
-  private void raceWithAnotherRun(boolean repeated, int enters, int queues) throws Exception {
-    changeOwner();
-    open(1);
-    Paragraph paragraph = note.getParagraph("p");
-    FutureTask<Runnable> other = new FutureTask<>(() -> turns.submits(paragraph).orElseThrow());
-    Optional<PageRun> run = Optional.empty();
-    boolean queued = false;
-    for (int step = 0; step < 4; step++) {
-      if (step == enters) {
-        new Thread(other).start();
-        other.get();
-      }
-      if (step == queues) {
-        when(paragraph.getStatus()).thenReturn(Job.Status.PENDING);
-        other.get().run();
-      }
-      if (step == 0) {
-        assertTrue(admit("RUN_PARAGRAPH", runMark(repeated, "python")));
-      } else if (step == 1) {
-        run = turns.runsCode();
-        run.ifPresent(present -> present.beginsUnsaved(0));
-      } else if (step == 2) {
-        queued = turns.submits(paragraph).isPresent();
-      }
-    }
-    String race = "repeated=" + repeated + " enters=" + enters + " queues=" + queues;
-    boolean savedFirst = !repeated && enters < 2;
-    assertEquals(race, enters == 3 || savedFirst, queued);
-    assertEquals(race, queued ? run : Optional.empty(), turns.takeRun(paragraph));
-    assertEquals(race, queued ? List.of() : List.of("skipped"), told("outcome"));
-  }
-
-  private static String runMark(boolean repeated, String witnessFor) {
-    return "change page 1 3 @"
-        + (repeated ? 2 : 3)
-        + ":"
-        + TextDigest.of(ID + " " + witnessFor)
-        + "=1";
-  }
-
-  /** In personalised mode, nobody asks whether the save could be postponed. */
-  @Test
-  public void repeatedRunWithoutItsIdIsSkippedOnlyIfItHadAWitness() throws IOException {
-    for (String witnessFor : List.of("python", "sh")) {
-      assertTrue(admit("RUN_PARAGRAPH", runMark(true, witnessFor)));
-      assertEquals(witnessFor.equals("sh"), turns.submits(note.getParagraph("p")).isPresent());
-    }
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 3 @2:"));
+    assertTrue(admit("RUN_PARAGRAPH", "change page 1 3 @3:python=1"));
   }
 
   @Test

@@ -52,7 +52,7 @@ public class PersonalCopiesTest {
 
   @Test
   public void eachUserGetsTheirOwnCopyBack() throws IOException {
-    for (String file : List.of(save(), PersonalCopies.storedText(note).orElseThrow())) {
+    for (String file : List.of(save(), StoredJobs.storedText(note).orElseThrow())) {
       for (String user : List.of("ann", "bob")) {
         Paragraph own = read(file).getUserParagraph(user);
         assertEquals(shared.getUserParagraph(user).toJson(), own.toJson());
@@ -88,13 +88,12 @@ public class PersonalCopiesTest {
   }
 
   @Test
-  public void aPersonalRunKeepsTheNoteBusyAndEndsWithItsServer() throws IOException {
+  public void aPersonalRunWithoutARecordEndsWithItsServer() throws IOException {
     shared.getUserParagraph("ann").setListener(mock(ParagraphJobListener.class));
     shared.getUserParagraph("ann").onJobStarted();
     shared.getUserParagraph("ann").setStatusWithoutNotification(Job.Status.RUNNING);
     Paragraph own = read(save()).getUserParagraph("ann");
 
-    assertTrue(PersonalCopies.areRunning(note));
     assertEquals(Job.Status.ABORT, own.getStatus());
     assertTrue(own.toJson(), own.toJson().contains("was lost"));
   }
@@ -104,7 +103,6 @@ public class PersonalCopiesTest {
     shared.getUserParagraph("ann").setStatusWithoutNotification(Job.Status.RUNNING);
     shared.setStatusWithoutNotification(Job.Status.FINISHED);
 
-    assertFalse(PersonalCopies.areRunning(note));
     assertEquals(Job.Status.FINISHED, read(save()).getUserParagraph("ann").getStatus());
   }
 
@@ -143,12 +141,12 @@ public class PersonalCopiesTest {
     shared.setStatusWithoutNotification(Job.Status.FINISHED);
     for (Job.Status shown : List.of(Job.Status.RUNNING, Job.Status.PENDING)) {
       own.setStatusWithoutNotification(shown);
-      assertFalse(PersonalCopies.areRunning(note));
+
       assertEquals(Job.Status.FINISHED, read(save()).getUserParagraph("ann").getStatus());
     }
 
     own.setResult(null);
-    assertTrue("queued", PersonalCopies.areRunning(note));
+    assertEquals("queued", Job.Status.ABORT, read(save()).getUserParagraph("ann").getStatus());
   }
 
   @Test

@@ -3,16 +3,19 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -28,14 +31,20 @@ public class LapsedLeaseTest {
   private final RunControl control = mock(RunControl.class);
   private final Note note = mock(Note.class);
   private final AuthenticationInfo user = new AuthenticationInfo("ann");
+  private final Jobs jobs = mock(Jobs.class);
+  private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
   private boolean leased;
 
   @Before
-  public void prepare() {
+  public void prepare() throws InterruptedException {
     Paragraph paragraph = new Paragraph("p", note, null);
     paragraph.setStatusWithoutNotification(Job.Status.FINISHED);
     when(note.getId()).thenReturn("note");
     when(note.getParagraph("p")).thenReturn(paragraph);
+    when(runs.jobs()).thenReturn(jobs);
+    when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
+    when(job.shown()).thenReturn(paragraph);
+    when(job.awaitEnd(anyLong())).thenReturn(true);
     when(runs.recovery()).thenReturn(recovery);
     when(runs.owns("note")).thenAnswer(call -> leased);
     when(runs.mayRun("note", user)).thenAnswer(call -> leased);
@@ -59,7 +68,7 @@ public class LapsedLeaseTest {
     execute();
 
     verifyNoInteractions(recovery);
-    verify(note).run("p", null, false, null);
+    verify(job).start();
   }
 
   @Test
@@ -76,7 +85,7 @@ public class LapsedLeaseTest {
     execute();
 
     verifyNoInteractions(recovery);
-    verify(note).run("p", null, false, null);
+    verify(job).start();
   }
 
   @Test
@@ -86,7 +95,7 @@ public class LapsedLeaseTest {
     execute();
 
     verifyNoInteractions(recovery);
-    verify(note, never()).run(any(), any(), anyBoolean(), any());
+    verifyNoInteractions(jobs);
   }
 
   @Test
@@ -96,6 +105,6 @@ public class LapsedLeaseTest {
     execute();
 
     verify(recovery).fail(any(), contains("ann may no longer run"));
-    verify(note, never()).run(any(), any(), anyBoolean(), any());
+    verifyNoInteractions(jobs);
   }
 }

@@ -8,11 +8,13 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.same;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -22,7 +24,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
+import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -47,7 +52,7 @@ public class ZeppelinRunTest {
     ZeppelinRun run =
         new ZeppelinRun(runs, note, null, null, new RunSetup(RunSetup.Mode.NOTE), false);
 
-    assertEquals(Arrival.NEVER, run.arrival("p", marks.next(null), () -> false));
+    assertEquals(Arrival.NEVER, run.arrival("p", SendMarks.of(null, null), () -> false));
     assertEquals(Job.Status.ABORT, paragraph.getStatus());
   }
 
@@ -62,7 +67,7 @@ public class ZeppelinRunTest {
     doAnswer(call -> stops.add(checksLeft.get())).when(runs).stopProcesses(any(), any());
     ZeppelinRun run =
         new ZeppelinRun(runs, mock(Note.class), null, null, new RunSetup(RunSetup.Mode.NOTE), true);
-    run.arrival("p", marks.next(null), () -> true);
+    run.arrival("p", SendMarks.of(null, null), () -> true);
 
     run.stopProcesses();
 
@@ -123,8 +128,15 @@ public class ZeppelinRunTest {
   private static ZeppelinRun personalRun(ZeppelinRuns runs, Note note) {
     note.addParagraph(new Paragraph("p", note, null));
     note.setPersonalizedMode(true);
+    Jobs jobs = mock(Jobs.class, RETURNS_DEEP_STUBS);
+    when(runs.jobs()).thenReturn(jobs);
     return new ZeppelinRun(
-        runs, note, null, new AuthenticationInfo("ann"), new RunSetup(RunSetup.Mode.PAGE), false);
+        runs,
+        note,
+        Run.builder("r", "n").build(),
+        new AuthenticationInfo("ann"),
+        new RunSetup(RunSetup.Mode.PAGE),
+        false);
   }
 
   private static Paragraph failed(Note note) {
@@ -155,11 +167,15 @@ public class ZeppelinRunTest {
     run.arrival("p", "mark", () -> false);
     assertNotEquals(Step.DONE, run.recover("p", null));
     verify(recovery).fail(same(own), any());
-    verify(recovery, never()).continueRun(any(), any());
+    verifyNoInteractions(runs.jobs());
 
     run.arrival("p", "mark", () -> false);
-    run.recover("p", null);
-    verify(recovery).continueRun(any(), same(own));
+    ParagraphJob job = runs.jobs().continued(same(own), any(), any(), any(), any(), anyLong());
+    when(job.shown()).thenReturn(own);
+    RunControl control = mock(RunControl.class);
+    when(control.left()).thenReturn(true);
+    run.recover("p", control);
+    verify(job).start();
   }
 
   @Test

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.idle.RunGate;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
+import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.notebook.ParagraphJobListener;
+import org.apache.zeppelin.user.AuthenticationInfo;
+
+/** Connects jobs with the other parts of this server. */
+@TouchesZeppelin("execute the code that was started")
+final class MemberJobs implements JobServer {
+
+  private final Supplier<ClusterMember> member;
+  private final ParagraphSends sends;
+
+  MemberJobs(Supplier<ClusterMember> member, ParagraphSends sends) {
+    this.member = member;
+    this.sends = sends;
+  }
+
+  @Override
+  public String clusterId() {
+    return member.get().clusterId();
+  }
+
+  @Override
+  public boolean owns(String noteId) {
+    return member.get().noteRuns().owns(noteId);
+  }
+
+  @Override
+  public boolean keeps(String noteId) {
+    return !member.get().noteRuns().hasLost(noteId);
+  }
+
+  @Override
+  public boolean mayRun(String noteId, AuthenticationInfo user) {
+    return member.get().noteRuns().mayRun(noteId, NoteRights.names(user));
+  }
+
+  @Override
+  public AuthenticationInfo withPresentRoles(String user) {
+    return member.get().noteRuns().withPresentRoles(user);
+  }
+
+  @Override
+  public CompletableFuture<Long> credentialsIndex(String user) {
+    try {
+      return member.get().metadata().get(Keys.credential(user)).thenApply(EntryCommands::version);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(new MetadataException(e.getMessage()));
+    }
+  }
+
+  @Override
+  public void save(Note note) throws IOException {
+    changed(note);
+    member.get().delayedSaves().flush(note.getId());
+    if (note.isRemoved() || !member.get().openNotes().owners().keeps(note.getId())) {
+      throw new IOException("The note has left this server");
+    }
+  }
+
+  @Override
+  public void changed(Note note) {
+    member.get().delayedSaves().changed(note.getId());
+  }
+
+  @Override
+  public ParagraphJobListener listener() {
+    return member.get().notebookServer().orElse(null);
+  }
+
+  @Override
+  public Optional<Long> processWithIds(String group) {
+    return member
+        .get()
+        .metadata()
+        .local()
+        .get(Keys.process(group))
+        .map(Entry::getEpoch)
+        .filter(epoch -> sends.takesIds(new ProcessRef(group, epoch)).orElse(false));
+  }
+
+  @Override
+  public Optional<String> lossOfProcess(JobRecord job) throws IOException {
+    InterpreterCluster cluster = member.get().processes();
+    return cluster.findExisting(job.group()).filter(found -> job.isFor(found.epoch())).isPresent()
+        ? Optional.empty()
+        : cluster
+            .losses()
+            .last(job.group())
+            .or(
+                () ->
+                    Optional.of("the process of interpreter group " + job.group() + " has ended"));
+  }
+
+  @Override
+  public boolean isSilent(String group) {
+    return member
+        .get()
+        .processes()
+        .processes()
+        .running(group)
+        .filter(ProcessEntry::isSilent)
+        .isPresent();
+  }
+
+  @Override
+  public Runnable enter(Paragraph code, String group) {
+    if (member.get().metadata().local().get(Keys.clientSession(group)).isEmpty()) {
+      member.get().interpreters().replacement().before(code);
+    }
+    RunGate gate = member.get().interpreters().idle().gate();
+    gate.enter(group);
+    return () -> gate.leave(group);
+  }
+}

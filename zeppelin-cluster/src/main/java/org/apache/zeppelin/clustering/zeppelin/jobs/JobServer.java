@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.jobs;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.notebook.ParagraphJobListener;
+import org.apache.zeppelin.user.AuthenticationInfo;
+
+/** What jobs need of the server that owns their note. Any thread may call. */
+@TouchesZeppelin("execute the code that was started")
+public interface JobServer {
+
+  /** Differs in a cluster that was restored from a backup. */
+  String clusterId();
+
+  /** False during a lapse of the lease. */
+  boolean owns(String noteId);
+
+  /** False when another server may own the note. */
+  boolean keeps(String noteId);
+
+  /** Denies everything without a lease. */
+  boolean mayRun(String noteId, AuthenticationInfo user);
+
+  /** Can block. */
+  AuthenticationInfo withPresentRoles(String user);
+
+  /** Asks the leader for the log index of the user's latest credentials. Does not block. */
+  CompletableFuture<Long> credentialsIndex(String user);
+
+  /** Saves the note on the calling thread. */
+  void save(Note note) throws IOException;
+
+  /** Saves the note a moment later. */
+  void changed(Note note);
+
+  /** Saves and shows the status of paragraphs; null while Zeppelin starts. */
+  ParagraphJobListener listener();
+
+  /** The epoch of the group's running process, if that is known to take ids. Does not block. */
+  Optional<Long> processWithIds(String group);
+
+  /** Why the process of a continued job is gone; empty if it lives, or is silent. Blocks. */
+  Optional<String> lossOfProcess(JobRecord job) throws IOException;
+
+  boolean isSilent(String group);
+
+  /**
+   * Blocks while the group's process is about to be stopped as idle, or is replaced for the code.
+   *
+   * @return must be run when the job is in its queue
+   */
+  Runnable enter(Paragraph code, String group);
+}

@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Executes each started paragraph once, with the code, the user and the form values of its start.
+ * {@link org.apache.zeppelin.clustering.zeppelin.jobs.Jobs} creates the jobs, and {@link
+ * org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob} has the life of one.
+ */
+package org.apache.zeppelin.clustering.zeppelin.jobs;
