@@ -146,10 +146,10 @@ public final class JobList {
     jobs.replace(job, Phase.ENTERING, Phase.QUEUED);
   }
 
-  /** Binds the jobs of a group together, so that one save serves all of them. */
-  public synchronized void bind(String group, long epoch, boolean takesIds) {
+  /** Binds a job before it is sent. With ids, the same save can serve all jobs of its group. */
+public synchronized void bind(JobRecord next, long epoch, boolean takesIds) {
     for (JobRecord job : jobs.keySet()) {
-      if (group.equals(job.group()) && job.bind(epoch, takesIds) && stored.contains(job)) {
+      boolean meant = takesIds ? next.group().equals(job.group()) : job.equals(next); if (meant && job.bind(epoch, takesIds) && stored.contains(job)) {
         changes++;
       }
     }

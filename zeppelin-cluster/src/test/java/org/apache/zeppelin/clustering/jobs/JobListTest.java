@@ -126,7 +126,7 @@ public class JobListTest {
       }
       long epoch = epochs.get(group);
       if (!job.isContinued()) {
-        at.list.bind(group, epoch, true);
+        at.list.bind(job, epoch, true);
       }
       boolean reaches = job.isFor(epoch) || defect == Defect.SENDS_TO_ANY_PROCESS;
       boolean saved = at.list.isSaved() || defect == Defect.SENDS_UNSAVED || save(at);

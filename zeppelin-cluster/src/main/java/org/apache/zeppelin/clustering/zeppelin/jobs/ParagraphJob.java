@@ -320,7 +320,7 @@ public final class ParagraphJob {
   public void reaches(long epoch, boolean takesIds) throws InterpreterException {
     started.showForms();
     if (!record.isContinued()) {
-      list.bind(record.group(), epoch, takesIds);
+      list.bind(record, epoch, takesIds);
     } else if (!record.isFor(epoch)) {
       throw new InterpreterException("The interpreter process of the paragraph has ended");
     }
