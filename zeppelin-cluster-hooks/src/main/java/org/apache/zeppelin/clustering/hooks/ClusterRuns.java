@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.display.AngularObject;
@@ -38,17 +37,18 @@ public interface ClusterRuns {
       throws IOException;
 
   /**
-   * Runs a whole note for a browser, instead of Zeppelin.
+   * Saves and commits a browser's run of a whole note, on the thread of its message.
    *
-   * @param paragraphs null to run the saved ones
-   * @return false if the run has stopped early; null if Zeppelin must refuse the request
+   * @param paragraphs a JSON array; {@code "null"} to run the saved ones
    */
-  Boolean runPage(
-      String noteId,
-      List<Map<String, Object>> paragraphs,
-      ServiceContext context,
-      ServiceCallback<Paragraph> callback)
-      throws IOException;
+  void startPage(String noteId, String paragraphs, ServiceContext context) throws IOException;
+
+  /**
+   * Executes the run that was started with this context, instead of Zeppelin.
+   *
+   * @return false if the run has stopped early; null if there is none
+   */
+  Boolean runPage(ServiceContext context, ServiceCallback<Paragraph> callback) throws IOException;
 
   /**
    * Starts the run of a whole note that a paragraph has requested.

@@ -88,6 +88,11 @@ final class NoteHooks {
                 "org.apache.zeppelin.service.ServiceCallback")
             .advice("NotebookHooks$RunPage"));
     hooks.add(
+        Hook.forPurpose("start the run of a page before its receipt")
+            .in("socket.NotebookServer")
+            .method("runAllParagraphs")
+            .advice("NotebookHooks$StartPage"));
+    hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (z.runNote)")
             .in("socket.NotebookServer")
             .method("runParagraphs", STRING, "java.util.List", "java.util.List", STRING)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.InterpreterCompletion;
 import org.apache.zeppelin.notebook.Note;
@@ -299,18 +300,34 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin passes the message to another thread, which calls the method of {@link RunPage}. */
+  static final class StartPage {
+    private StartPage() {}
+
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.Argument(1) ServiceContext context, @Advice.Argument(2) Message message)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster
+            .runs()
+            .startPage(
+                (String) message.get("noteId"), String.valueOf(message.get("paragraphs")), context);
+      }
+    }
+  }
+
   static final class RunPage {
     private RunPage() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Boolean enter(
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(1) List<Map<String, Object>> paragraphs,
         @Advice.Argument(2) ServiceContext context,
         @Advice.Argument(3) ServiceCallback<Paragraph> callback)
         throws IOException {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.runs().runPage(noteId, paragraphs, context, callback);
+      return cluster == null ? null : cluster.runs().runPage(context, callback);
     }
 
     @Advice.OnMethodExit

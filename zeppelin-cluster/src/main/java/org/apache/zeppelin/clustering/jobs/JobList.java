@@ -104,6 +104,12 @@ public final class JobList {
    */
   public synchronized void add(JobRecord job, boolean saved) {
     jobs.put(job, Phase.NEW);
+    if (job.isContinued()) {
+      // It was sent before those that still wait.
+      List<JobRecord> later = new ArrayList<>(jobs.keySet());
+      later.removeIf(other -> other.equals(job) || jobs.get(other).compareTo(Phase.WAITING) > 0);
+      later.forEach(other -> jobs.put(other, jobs.remove(other)));
+    }
     if (saved) {
       stored.add(job);
     }
@@ -122,21 +128,23 @@ public final class JobList {
   }
 
   /**
-   * A paragraph has one status and one result, so it has one job at a time. The jobs of a group
+   * A paragraph has one status and one result, so it has one job at a time. The jobs of a session
    * keep their order. That includes {@code %conf}, for which Zeppelin has another queue.
    */
   public synchronized Optional<JobRecord> next() {
     Set<String> busyTargets = new HashSet<>();
-    Set<String> blockedGroups = new HashSet<>();
+    List<JobRecord> ahead = new ArrayList<>();
     for (Map.Entry<JobRecord, Phase> entry : jobs.entrySet()) {
       JobRecord job = entry.getKey();
       Phase phase = entry.getValue();
       boolean free = busyTargets.add(job.target());
-      if (phase == Phase.WAITING && free && !blockedGroups.contains(job.group())) {
+      if (phase == Phase.WAITING
+          && free
+          && (job.isVoid() || ahead.stream().noneMatch(job::follows))) {
         return Optional.of(job);
       }
       if (phase != Phase.ENDED && (phase != Phase.QUEUED || job.kind() == JobRecord.Kind.CONF)) {
-        blockedGroups.add(job.group());
+        ahead.add(job);
       }
     }
     return Optional.empty();
@@ -147,9 +155,10 @@ public final class JobList {
   }
 
   /** Binds a job before it is sent. With ids, the same save can serve all jobs of its group. */
-public synchronized void bind(JobRecord next, long epoch, boolean takesIds) {
+  public synchronized void bind(JobRecord next, long epoch, boolean takesIds) {
     for (JobRecord job : jobs.keySet()) {
-      boolean meant = takesIds ? next.group().equals(job.group()) : job.equals(next); if (meant && job.bind(epoch, takesIds) && stored.contains(job)) {
+      boolean meant = takesIds ? next.group().equals(job.group()) : job.equals(next);
+      if (meant && job.bind(epoch, takesIds) && stored.contains(job)) {
         changes++;
       }
     }
@@ -161,6 +170,16 @@ public synchronized void bind(JobRecord next, long epoch, boolean takesIds) {
       changes++;
     }
     return job.cancel();
+  }
+
+  /** Ends a cancelled job that waits for its paragraph. Returns false for any other. */
+  public synchronized boolean withdraw(JobRecord job) {
+    return job.isVoid() && !isShown(job) && jobs.replace(job, Phase.WAITING, Phase.ENDED);
+  }
+
+  /** True while a former owner's jobs wait, and a run has not added its own. */
+  public synchronized boolean lacksStep() {
+    return jobs.containsValue(Phase.INHERITED) && stored.containsAll(jobs.keySet());
   }
 
   /** Call this when the paragraph has the result, so that one save has both changes. */

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.jobs;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,6 +34,7 @@ public final class JobRecord {
   private volatile Code code;
   private volatile Kind kind = Kind.CODE;
   private volatile String group;
+  private volatile String session;
   private volatile boolean permitted;
   private long epoch;
   private boolean takesIds;
@@ -61,7 +63,7 @@ public final class JobRecord {
   /** A consistent copy for a save. */
   synchronized JobRecord copy() {
     JobRecord copy = new JobRecord(id, paragraphId, user, personal, code);
-    copy.describe(kind, group, permitted);
+    copy.describe(kind, group, session, permitted);
     copy.epoch = epoch;
     copy.takesIds = takesIds;
     copy.cancelled = cancelled;
@@ -69,7 +71,8 @@ public final class JobRecord {
   }
 
   /** Call this before the job is added to a list. */
-  public void describe(Kind what, String interpreterGroup, boolean hasRight) {
+  public void describe(Kind what, String interpreterGroup, String sessionId, boolean hasRight) {
+    session = sessionId;
     kind = what;
     group = interpreterGroup;
     permitted = hasRight;
@@ -102,6 +105,19 @@ public final class JobRecord {
   /** The id of the interpreter group; null if the code names no existing interpreter. */
   public String group() {
     return group;
+  }
+
+  /** The session in that group, for which Zeppelin has one queue. */
+  public String session() {
+    return session;
+  }
+
+  /** True if this job must not overtake that earlier one. */
+  boolean follows(JobRecord earlier) {
+    return Objects.equals(group, earlier.group)
+        && (Objects.equals(session, earlier.session)
+            || kind == Kind.CONF
+            || earlier.kind == Kind.CONF);
   }
 
   /** True if the user had the right to run the note at the start. A schedule needs none. */
@@ -173,6 +189,11 @@ public final class JobRecord {
 
   public synchronized boolean isCancelled() {
     return cancelled;
+  }
+
+  /** True if the job is cancelled, and no process can have it. */
+  synchronized boolean isVoid() {
+    return cancelled && !sent && !continued;
   }
 
   /** Keeps this owner from sending the code. It can still get the result of a continued job. */

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -169,7 +170,13 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    * @throws IOException if the run may not have started, with a message for the user
    */
   public Optional<Run> run(Run run, LocalRun execution) throws IOException {
-    return drive(run, execution, begin(run, execution), false);
+    return commit(run, execution).get();
+  }
+
+  /** The first half of {@link #run}. Any thread must then call the result, once. */
+  public Supplier<Optional<Run>> commit(Run run, LocalRun execution) throws IOException {
+    RunDriver driver = begin(run, execution);
+    return () -> drive(run, execution, driver, false);
   }
 
   /** Like {@link #run}, but returns when the run is committed. */

@@ -578,12 +578,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return paragraphJobs;
   }
 
-  @Override
-  public void accepted() {
-    pageTurns.executed();
-    pageTurns.end();
-  }
-
   String clusterId() {
     return services.clusterId();
   }

@@ -6,7 +6,6 @@ import com.google.gson.JsonParser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -103,16 +102,19 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
-  public Boolean runPage(
-      String noteId,
-      List<Map<String, Object>> paragraphs,
-      ServiceContext context,
-      ServiceCallback<Paragraph> callback)
+  public void startPage(String noteId, String paragraphs, ServiceContext context)
       throws IOException {
     ZeppelinRuns runs = member.get().noteRuns();
-    return runs.listed(noteId) && runs.mayRun(noteId, context.getUserAndRoles())
-        ? runs.runPage(noteId, paragraphs, context, callback)
-        : null;
+    // MessageGate has checked the right. Zeppelin reports a missing note.
+    if (noteId != null && runs.listed(noteId)) {
+      runs.startPage(noteId, paragraphs, context);
+    }
+  }
+
+  @Override
+  public Boolean runPage(ServiceContext context, ServiceCallback<Paragraph> callback)
+      throws IOException {
+    return member.get().noteRuns().runPage(context, callback);
   }
 
   @Override

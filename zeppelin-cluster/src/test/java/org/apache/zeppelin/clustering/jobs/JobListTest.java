@@ -33,7 +33,7 @@ public class JobListTest {
   private static JobRecord job(int number, String paragraph, String group, JobRecord.Kind kind) {
     Code code = new Code("" + number, Map.of(), Map.of());
     JobRecord job = new JobRecord("id " + number, paragraph, "ann", false, code);
-    job.describe(kind, group, true);
+    job.describe(kind, group, "session", true);
     return job;
   }
 
@@ -165,6 +165,22 @@ public class JobListTest {
     for (Defect defect : EnumSet.complementOf(EnumSet.of(Defect.NONE))) {
       assertThrows(defect.name(), AssertionError.class, () -> playAll(defect));
     }
+  }
+
+  @Test
+  public void theJobThatARunHasSentStaysAhead() {
+    JobList list = new JobList("");
+    JobRecord waiting = job(1, "p", "a", JobRecord.Kind.CODE);
+    JobRecord sent = job(2, "q", "a", JobRecord.Kind.CODE);
+    sent.bind(1, true);
+    sent.inherit();
+    list.add(waiting, true);
+    list.add(sent, false);
+    list.accept(waiting);
+
+    assertEquals(Optional.empty(), list.take());
+    list.accept(sent);
+    assertEquals(Optional.of(sent), list.take());
   }
 
   @Test

@@ -8,10 +8,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +32,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
@@ -57,6 +62,9 @@ public final class Jobs {
   /** A process keeps a bit for each number of a sender, up to the highest one. */
   private static final int IDS_PER_SENDER = 4_096;
 
+  /** A run needs one commit to continue. After 10 s, the other jobs do not wait any longer. */
+  private static final int STEP_CHECKS = 1_000;
+
   private final JobServer server;
   private final String sender = UUID.randomUUID().toString();
   private final AtomicLong count = new AtomicLong();
@@ -64,6 +72,9 @@ public final class Jobs {
 
   /** The job that each paragraph shows. By identity, because copies of a paragraph are equal. */
   private final Map<Paragraph, ParagraphJob> byParagraph = new MapMaker().weakKeys().makeMap();
+
+  /** The same, also after the end of the job. */
+  private final Map<Paragraph, JobRecord> latest = new MapMaker().weakKeys().makeMap();
 
   private final ThreadLocal<Request> requests = new ThreadLocal<>();
 
@@ -200,6 +211,9 @@ public final class Jobs {
     return () -> {
       answers.remove();
       awaited.forEach(ParagraphJob::release);
+      if (awaited.stream().anyMatch(ParagraphJob::isWithdrawn)) {
+        throw new IOException("The run was cancelled before it began");
+      }
       if (awaited.stream().anyMatch(ParagraphJob::hasLeft)) {
         throw new IOException(LEFT);
       }
@@ -223,7 +237,8 @@ public final class Jobs {
   public ParagraphJob continued(
       Paragraph shown, Code code, AuthenticationInfo user, String id, String group, long epoch) {
     JobRecord record = new JobRecord(id, shown.getId(), nameOf(user), isPersonal(shown), code);
-    record.describe(JobRecord.Kind.CODE, describe(shown, code, user, group, false).group(), false);
+    JobRecord present = describe(shown, code, user, group, false);
+    record.describe(JobRecord.Kind.CODE, present.group(), present.session(), false);
     record.bind(epoch, !id.isEmpty());
     record.inherit();
     return add(shown, record, user, false);
@@ -241,7 +256,12 @@ public final class Jobs {
       Interpreter interpreter = started.getBindedInterpreter();
       started.mergeConfig(defaultConfig(interpreter));
       record.describe(
-          kindOf(started, interpreter), interpreter.getInterpreterGroup().getId(), permitted);
+          kindOf(started, interpreter),
+          interpreter.getInterpreterGroup().getId(),
+          interpreter instanceof RemoteInterpreter
+              ? ((RemoteInterpreter) interpreter).getSessionId()
+              : "",
+          permitted);
     } catch (InterpreterNotFoundException | RuntimeException e) {
       // The job fails in the same way when it is queued, unless the interpreter is added meanwhile.
       record.forbid("The paragraph was not run: " + e.getMessage());
@@ -331,9 +351,17 @@ public final class Jobs {
     return shared != null && record.isPersonal() ? shared.getUserParagraph(record.user()) : shared;
   }
 
-  /** Starts the jobs of the note's former owner. They are ahead of all that were added since. */
-  public void resume(Note note) {
+  /**
+   * Starts the jobs of the note's former owner. They are ahead of all that were added since, but
+   * behind the one that its run has sent.
+   *
+   * @param hasRun true while this server continues a run of the note
+   */
+  public void resume(Note note, BooleanSupplier hasRun) {
     JobList list = listOf(note);
+    for (int i = 0; i < STEP_CHECKS && list.lacksStep() && hasRun.getAsBoolean(); i++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
     for (JobRecord record : list.takeInherited()) {
       Paragraph shown = paragraphOf(note, record);
       if (shown == null) {
@@ -343,9 +371,6 @@ public final class Jobs {
       LOGGER.info("Continue job paragraph={} note={}", record.paragraphId(), note.getId());
       ParagraphJob job = new ParagraphJob(this, list, record, shown, userOf(record));
       byRecord.put(record, job);
-      if (record.isCancelled()) {
-        job.stoppedByUser();
-      }
       job.readCredentials();
       job.start();
     }
@@ -366,6 +391,7 @@ public final class Jobs {
     for (Optional<JobRecord> next = list.take(); next.isPresent(); next = list.take()) {
       ParagraphJob job = byRecord.get(next.get());
       byParagraph.put(job.shown(), job);
+      latest.put(job.shown(), job.record());
       try {
         job.enqueue();
       } finally {
@@ -382,6 +408,10 @@ public final class Jobs {
       // The caller can hold the lock of a paragraph or of an interpreter group.
       DaemonThreads.start("cluster-next-job", () -> advance(list));
     }
+  }
+
+  boolean isLatest(ParagraphJob job) {
+    return job.record().equals(latest.get(job.shown()));
   }
 
   Optional<ParagraphJob> of(Paragraph paragraph) {
@@ -431,6 +461,14 @@ public final class Jobs {
       running.remove();
       return own.isReplaced() ? null : own.ends(status);
     }
+    if (of(paragraph).isPresent()
+        && isPersonal(paragraph)
+        && of(paragraph.getNote().getParagraph(paragraph.getId()))
+            .filter(ParagraphJob::isEnding)
+            .isPresent()) {
+      // Zeppelin copies the status of the shared paragraph to that of its user.
+      return null;
+    }
     return of(paragraph)
         .filter(job -> status == Job.Status.ABORT)
         .map(job -> job.ends(status))
@@ -438,15 +476,23 @@ public final class Jobs {
   }
 
   /** Cancels all jobs of the paragraph for a user, also for the next owner of the note. */
-  public void cancel(Paragraph paragraph) throws IOException {
+  public void cancel(Paragraph paragraph) {
     JobList list = listOf(paragraph.getNote());
-    for (JobRecord record : recordsOf(paragraph)) {
-      Optional.ofNullable(byRecord.get(record)).ifPresent(ParagraphJob::stoppedByUser);
-      list.cancel(record);
+    List<JobRecord> records = recordsOf(paragraph);
+    records.forEach(list::cancel);
+    records.stream()
+        .map(byRecord::get)
+        .filter(Objects::nonNull)
+        .forEach(ParagraphJob::stoppedByUser);
+    try {
+      if (!list.isSaved()) {
+        server.save(paragraph.getNote());
+      }
+    } catch (IOException | RuntimeException e) {
+      // The code must stop all the same. The request reports a failed save at its end.
+      LOGGER.warn("Cancel not saved paragraph={}: {}", paragraph.getId(), e.toString());
     }
-    if (!list.isSaved()) {
-      server.save(paragraph.getNote());
-    }
+    advance(list);
   }
 
   /** Called before Zeppelin aborts a paragraph. Returns true if it must not. */

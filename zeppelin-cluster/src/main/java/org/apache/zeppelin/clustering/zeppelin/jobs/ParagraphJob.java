@@ -43,7 +43,8 @@ public final class ParagraphJob {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphJob.class);
   private static final long CHECK_MILLIS = 100;
-  private static final String DOUBT = "It may have run. Check its effects, then run it again.";
+  private static final String DOUBT =
+      "It may have run: check its effects. Run the paragraph again if they are missing.";
   private static final String DROPPED =
       "The paragraph was not run: its interpreter was stopped while it waited. Run it again.";
 
@@ -71,6 +72,7 @@ public final class ParagraphJob {
   private volatile boolean wasRunning;
   private volatile boolean stoppedByUser;
   private volatile boolean returned;
+  private volatile boolean withdrawn;
   private volatile boolean left;
 
   ParagraphJob(
@@ -139,6 +141,9 @@ public final class ParagraphJob {
       }
     } finally {
       list.accept(record);
+      if (record.isCancelled()) {
+        stoppedByUser();
+      }
       jobs.advance(list);
     }
     awaited = interpreter.orElse(null);
@@ -161,6 +166,7 @@ public final class ParagraphJob {
     JobQueue.setAborted(shown, false);
     try {
       if (!record.isContinued() && (record.isCancelled() || hasLostSession())) {
+        shown.setResult(null);
         end(Job.Status.ABORT);
         return;
       }
@@ -347,7 +353,7 @@ public final class ParagraphJob {
 
   /** True if the job was aborted without its answer, and the paragraph has the next one. */
   boolean isReplaced() {
-    return jobs.of(shown).filter(other -> !other.equals(this)).isPresent();
+    return !jobs.isLatest(this);
   }
 
   /** True while the status and the result of the paragraph are those of this job. */
@@ -357,8 +363,9 @@ public final class ParagraphJob {
 
   /** Cancels only this job. Can block in a call to the process. */
   public void cancel() {
-    stoppedByUser = true;
     list.cancel(record);
+    stoppedByUser();
+    jobs.advance(list);
     if (hasParagraph() && !ending.get()) {
       shown.abort();
     }
@@ -368,8 +375,22 @@ public final class ParagraphJob {
     return stoppedByUser;
   }
 
+  /** Call this after the cancel of the record. */
   void stoppedByUser() {
     stoppedByUser = true;
+    if (list.withdraw(record)) {
+      withdrawn = true;
+      ends(Job.Status.ABORT).run();
+    }
+  }
+
+  /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
+  public boolean isWithdrawn() {
+    return withdrawn;
+  }
+
+  boolean isEnding() {
+    return ending.get();
   }
 
   /** Called before Zeppelin aborts the paragraph. Returns true if it must not. */

@@ -171,7 +171,6 @@ public final class Recovery {
         notebook,
         noteId,
         note -> {
-          jobs.resume(note);
           boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
@@ -191,9 +190,13 @@ public final class Recovery {
             note.clearStartTime();
           }
           // After the note was read: if that fails, the next claim is still a takeover.
-          variables.restore(note, takenOver.test(noteId));
-          startPromised.accept(note);
-          runs.resume(noteId);
+          try {
+            variables.restore(note, takenOver.test(noteId));
+            startPromised.accept(note);
+            runs.resume(noteId);
+          } finally {
+            jobs.resume(note, () -> runs.drives(noteId));
+          }
           return null;
         });
   }

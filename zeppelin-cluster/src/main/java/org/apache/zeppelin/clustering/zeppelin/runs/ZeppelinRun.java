@@ -650,6 +650,9 @@ final class ZeppelinRun implements LocalRun {
         if (early.isPresent()) {
           return early.get();
         }
+        if (job.isWithdrawn()) {
+          return new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
+        }
         if (whole && interpreter.isEmpty()) {
           return new Step(Step.Kind.PASSED, recordedError(paragraph));
         }

@@ -2,8 +2,10 @@
 
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
+import com.google.common.collect.MapMaker;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -85,9 +88,6 @@ public final class ZeppelinRuns implements LocalRuns {
 
     Jobs paragraphJobs();
 
-    /** Gives the calling thread's page its receipt, because the run keeps that thread. */
-    void accepted();
-
     PostponedSaves postponedSaves();
 
     Recovery recovery();
@@ -118,6 +118,13 @@ public final class ZeppelinRuns implements LocalRuns {
   private final Member member;
   private final RunCoordinator coordinator;
   private final Optional<ZeppelinCipher> cipher;
+
+  private interface PageRun {
+    boolean execute() throws IOException;
+  }
+
+  /** The runs that wait for a thread of Zeppelin, by the identity of their message's context. */
+  private final Map<ServiceContext, PageRun> ofPages = new MapMaker().weakKeys().makeMap();
 
   /** By note. */
   private final Map<String, ZeppelinRun.Execution> executions = new ConcurrentHashMap<>();
@@ -187,58 +194,82 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Runs a note for a browser, until the run ends or leaves this server.
+   * Starts a run for a browser. {@link #runPage} must follow.
    *
-   * @param sent the paragraphs of the browser; null to run the saved ones
-   * @param callback shows errors to the user
-   * @return false if the run has stopped before its last paragraph
+   * @param json the paragraphs of the browser; {@code "null"} to run the saved ones
+   * @throws IOException if the request is not saved
    */
-  public boolean runPage(
-      String noteId,
-      List<Map<String, Object>> sent,
-      ServiceContext context,
-      ServiceCallback<Paragraph> callback)
-      throws IOException {
+  public void startPage(String noteId, String json, ServiceContext context) throws IOException {
+    List<Map<String, Object>> sent =
+        GSON.fromJson(json, new TypeToken<List<Map<String, Object>>>() {}.getType());
     AuthenticationInfo user = context.getAutheInfo();
+    Note note = note(noteId);
+    Run run = coordinator.newRun(noteId, Run.Trigger.BROWSER, user.getUser()).build();
+    ZeppelinRun execution =
+        sent == null ? wholeNote(note, run, user, false, Map.of()) : ofPage(note, run, user);
+    if (coordinator.isRunning(noteId)) {
+      refusePage(context, new AlreadyRunningException(noteId));
+      return;
+    }
+    boolean started = false;
     try {
-      Note note = note(noteId);
-      Run run = coordinator.newRun(noteId, Run.Trigger.BROWSER, user.getUser()).build();
-      if (sent == null) {
-        member.accepted();
+      if (sent != null) {
+        sent.stream()
+            .filter(each -> each.get("id") != null)
+            .forEach(each -> execution.add((String) each.get("id"), new PageParagraph(each)));
+        execution.savePage();
       }
-      Optional<Run> ended =
-          sent == null
-              ? coordinator.run(run, wholeNote(note, run, user, false, Map.of()))
-              : runPage(note, run, user, sent);
-      if (ended.filter(Run::lacksParagraph).isPresent()) {
-        throw new IOException(ended.get().error());
+      started = commitPage(run, execution, context, sent == null);
+    } finally {
+      if (!started) {
+        execution.takeBackPage();
       }
-      return sent == null || ended.filter(end -> end.position() < end.count()).isEmpty();
+    }
+  }
+
+  private boolean commitPage(
+      Run run, ZeppelinRun execution, ServiceContext context, boolean whole) {
+    try {
+      Supplier<Optional<Run>> drive = coordinator.commit(run, execution);
+      ofPages.put(
+          context,
+          () -> {
+            Optional<Run> ended = drive.get();
+            if (ended.filter(Run::lacksParagraph).isPresent()) {
+              throw new IOException(ended.get().error());
+            }
+            return whole || ended.filter(end -> end.position() < end.count()).isEmpty();
+          });
+      return true;
     } catch (IOException e) {
-      callback.onFailure(e, context);
+      refusePage(context, e);
       return false;
     }
   }
 
-  private Optional<Run> runPage(
-      Note note, Run run, AuthenticationInfo user, List<Map<String, Object>> sent)
+  /** After this failure, Zeppelin resets the paragraphs that the page shows as PENDING. */
+  private void refusePage(ServiceContext context, IOException reason) {
+    ofPages.put(
+        context,
+        () -> {
+          throw reason;
+        });
+  }
+
+  /**
+   * Executes the run of {@link #startPage}, until it ends or leaves this server.
+   *
+   * @param callback shows errors to the user
+   * @return false if the run has stopped before its last paragraph; null if there is none
+   */
+  public Boolean runPage(ServiceContext context, ServiceCallback<Paragraph> callback)
       throws IOException {
-    if (coordinator.isRunning(note.getId())) {
-      throw new AlreadyRunningException(note.getId());
-    }
-    ZeppelinRun execution = ofPage(note, run, user);
-    for (Map<String, Object> paragraph : sent) {
-      if (paragraph.get("id") != null) {
-        execution.add((String) paragraph.get("id"), new PageParagraph(paragraph));
-      }
-    }
+    PageRun started = ofPages.remove(context);
     try {
-      execution.savePage();
-      member.accepted();
-      return coordinator.run(run, execution);
-    } catch (IOException | RuntimeException e) {
-      execution.takeBackPage();
-      throw e;
+      return started == null ? null : started.execute();
+    } catch (IOException e) {
+      callback.onFailure(e, context);
+      return false;
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
@@ -124,7 +125,7 @@ public class JobsTest {
     queue.clear();
     jobs = new Jobs(server);
     jobs.read(note.getId(), note, job -> trusted);
-    jobs.resume(note);
+    jobs.resume(note, () -> false);
   }
 
   @Test
@@ -209,6 +210,33 @@ public class JobsTest {
 
     assertTrue(runNext().contains("loaded again"));
     assertEquals(List.of(), executed);
+  }
+
+  @Test
+  public void aCancelEndsAJobBehindAnotherAtOnceAlsoIfNothingCanBeSaved() throws Exception {
+    start("ann", "p", "stream", null);
+    Closeable answer = jobs.answers(() -> {});
+    start("bob", "p", "second", null);
+    doThrow(new IOException("disk full")).when(server).save(note);
+
+    jobs.cancel(note.getParagraph("p"));
+
+    assertTrue(assertThrows(IOException.class, answer::close).getMessage().contains("cancelled"));
+    assertEquals(1, Jobs.recordsOf(note.getParagraph("p")).size());
+  }
+
+  @Test
+  public void aLateAnswerLeavesTheResultOfTheNextJobAlone() throws Throwable {
+    Paragraph shown = note.getParagraph("p");
+    start("ann", "p", "hangs", null);
+    ParagraphJob hung = jobs.begin(queue.remove()).orElseThrow();
+    jobs.completes(shown, Job.Status.ABORT).run();
+    start("ann", "p", "next", null);
+    runNext();
+
+    assertEquals(
+        InterpreterResult.Code.SUCCESS,
+        hung.returned(new InterpreterResult(InterpreterResult.Code.ERROR)).code());
   }
 
   @Test
