@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -173,10 +172,7 @@ final class RunDriver implements RunControl {
         return false;
       }
     }
-    Optional<String> ran =
-        metadata.local().format().number() < Format.JOBS
-            ? plan.ranMeanwhile(position, local::state)
-            : Optional.empty();
+    Optional<String> ran = plan.ranMeanwhile(position, local::state);
     if (ran.isPresent()) {
       String error =
           "The run was not continued after its server was lost or drained, because paragraph "

@@ -21,7 +21,8 @@ public final class RunPlan {
 
   /**
    * @param paragraphs their ids in the order of the run
-   * @param states the states of these paragraphs before the run
+   * @param states the states of these paragraphs before the run; null if no server of an earlier
+   *     release can get the note
    * @param goesOn true if an error in a paragraph does not end the run
    * @param restarts how often the run may start again from its top after the loss of a machine
    * @param timeoutMillis the time limit that the note sets; 0 for no limit, null if it sets none
@@ -36,7 +37,11 @@ public final class RunPlan {
       String setup) {
     this.paragraphs = List.copyOf(paragraphs);
     this.finished =
-        paragraphs.stream().map(id -> states.apply(id).finished()).collect(Collectors.toList());
+        states == null
+            ? List.of()
+            : paragraphs.stream()
+                .map(id -> states.apply(id).finished())
+                .collect(Collectors.toList());
     this.goesOn = goesOn;
     this.restarts = restarts;
     this.timeoutMillis = timeoutMillis;
@@ -68,7 +73,7 @@ public final class RunPlan {
    * server of an earlier release, which does not read the record, may have run the note.
    */
   Optional<String> ranMeanwhile(int position, Function<String, ParagraphState> states) {
-    for (int i = position; i < paragraphs.size(); i++) {
+    for (int i = position; i < finished.size(); i++) {
       ParagraphState state = states.apply(paragraphs.get(i));
       if (state.running() || !state.finished().equals(finished.get(i))) {
         return Optional.of(paragraphs.get(i));

@@ -169,7 +169,12 @@ final class ZeppelinRun implements LocalRun {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
     return new RunPlan(
-        paragraphIds, this::state, goesOn, restarts(), timeoutMillis(), runs.text(setup));
+        paragraphIds,
+        runs.areAllUpgraded() ? null : this::state,
+        goesOn,
+        restarts(),
+        timeoutMillis(),
+        runs.text(setup));
   }
 
   /** Returns null if the note sets no time limit. */

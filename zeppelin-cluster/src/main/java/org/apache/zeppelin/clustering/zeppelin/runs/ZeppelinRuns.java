@@ -609,6 +609,10 @@ public final class ZeppelinRuns implements LocalRuns {
         .filter(execution -> execution.isOf(job));
   }
 
+  boolean areAllUpgraded() {
+    return services.metadata().local().format().number() >= Format.JOBS;
+  }
+
   Jobs jobs() {
     return member.paragraphJobs();
   }
