@@ -6,8 +6,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
-import org.apache.zeppelin.clustering.probe.ConnectProbe;
-import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
@@ -18,8 +16,6 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
  */
 @TouchesZeppelin("use a process that another server manages")
 final class AttachedProcess extends UnownedProcess {
-
-  private static final int CONNECT_MILLIS = 1_000;
 
   private final RunningProcess process;
   private final Consumer<RemoteInterpreterProcess> disconnect;
@@ -74,11 +70,8 @@ final class AttachedProcess extends UnownedProcess {
 
   @Override
   public boolean isRunning() {
-    return ended == null
-        && (super.isRunning()
-            || (patient.getAsBoolean()
-                && new ConnectProbe(CONNECT_MILLIS).probe(getHost(), getPort())
-                    != Probe.Outcome.REFUSED));
+    // Zeppelin's check opens a connection. A job finds out with its own call, a round trip earlier.
+    return ended == null && (patient.getAsBoolean() || super.isRunning());
   }
 
   @Override
