@@ -253,9 +253,8 @@
   <property>
     <name>zeppelin.cluster.placement.policy</name>
     <value>together</value>
-    <description>together: the isolated processes of a user or a note start on the same server, also
-      after a restart, while that server has free capacity; so do all shared processes.
-      A process joins those of the other interpreters in its note.
+    <description>together: a process starts at its home, the machine that has the files of its
+      user or note; new work on the machine with the lowest load. See "zeppelin-cluster homes".
       least-loaded: the server with the lowest load. spread: the server with the fewest processes.
       pack: the server with the highest load that is below its limits. local-first: the server that
       needs the process, then the one with the lowest load.</description>
@@ -279,9 +278,10 @@
   </property>
   <property>
     <name>zeppelin.cluster.placement.threshold.cpu</name>
-    <value>0.9</value>
+    <value></value>
     <description>CPU usage, 0 to 1, above which no process starts on a server. 1: no limit. If all
-      servers are above it, the start waits, and the paragraph shows the reason.</description>
+      servers are above it, the start waits, and the paragraph shows the reason. Empty: no limit,
+      except 0.9 for warm processes.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.threshold.memory</name>
@@ -291,9 +291,9 @@
   </property>
   <property>
     <name>zeppelin.cluster.placement.threshold.together</name>
-    <value>0.7</value>
+    <value>1</value>
     <description>For the policy together: CPU and memory usage, 0 to 1, above which a process starts
-      on another server. 1: only the two thresholds above apply.</description>
+      away from its home. 1: only the two thresholds above apply.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.max</name>

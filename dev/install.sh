@@ -421,6 +421,9 @@ main() {
   ! $verify || ask_module
   install_module
   say "zeppelin-cluster $version is installed in $home: restart Zeppelin to use it"
+  [[ ! -f $conf/interpreter.json ]] ||
+    say "If this server brings notes into a new cluster, their work is held on this machine, because" \
+      "it may need its files and packages: see 'zeppelin-cluster homes --help'"
   # Zeppelin's scripts do not quote paths.
   [[ $home != *[[:space:]]* ]] ||
     say "Zeppelin's own scripts fail in a path with a space: start Zeppelin through a link" \

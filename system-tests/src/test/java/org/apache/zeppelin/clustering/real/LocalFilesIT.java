@@ -35,9 +35,7 @@ public class LocalFilesIT {
             "--set",
             "2:zeppelin.cluster.labels=two",
             "--set",
-            "2:zeppelin.cluster.weight=1000",
-            "--set",
-            "zeppelin.cluster.placement.threshold.together=1");
+            "2:zeppelin.cluster.weight=1000");
     cluster.awaitOnline(2);
   }
 
@@ -76,7 +74,7 @@ public class LocalFilesIT {
 
     require("nightly", "two");
     String text = runIsolated(note);
-    assertTrue(text, text.contains("but earlier runs of this note used " + machine(1)));
+    assertTrue(text, text.contains("but earlier paragraphs ran on " + machine(1)));
 
     require("nightly", "");
     runIsolated(note);

@@ -32,6 +32,7 @@ import picocli.CommandLine.ScopeType;
       ProcessCommand.Restart.class,
       ProcessCommand.Move.class,
       ProcessCommand.Keep.class,
+      HomesCommand.class,
       NoticeCommand.class,
       TokensCommand.class,
       BackupCommand.class,

@@ -34,6 +34,7 @@ public final class InstallReport {
   private static final Logger LOGGER = LoggerFactory.getLogger(InstallReport.class);
   private static final String NAME = "report.txt";
   private static final String WAS_MEMBER = ".was-member";
+  private static final String COMPARED = ".compared-";
 
   /** Each line has the id of a note, a space, and its line of the report. */
   private static final String LEFT_BEHIND = ".left-behind";
@@ -162,8 +163,7 @@ public final class InstallReport {
    * @param subjects what differs, such as {@code Interpreter spark}
    */
   public synchronized void conflicts(String name, Collection<String> subjects) throws IOException {
-    String compared = ".compared-" + name;
-    if (Files.exists(files.file(compared)) || wasMember()) {
+    if (wasCompared(name)) {
       return;
     }
     add(
@@ -177,7 +177,12 @@ public final class InstallReport {
                         + files.file(name)
                         + ".")
             .collect(Collectors.toList()));
-    files.write(compared, new byte[0]);
+    files.write(COMPARED + name, new byte[0]);
+  }
+
+  /** False until the cluster has first taken the values of this file of Zeppelin. */
+  public boolean wasCompared(String name) {
+    return Files.exists(files.file(COMPARED + name)) || wasMember();
   }
 
   /** Commits the report if it has changed. After a failure, the next call tries again. */

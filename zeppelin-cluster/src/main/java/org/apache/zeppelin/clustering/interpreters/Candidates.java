@@ -10,7 +10,9 @@ import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementRequest;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -26,31 +28,31 @@ final class Candidates {
   }
 
   PlacementRequest request(GroupRequest request) {
-    String scope = Homes.scopes(request).get(0);
+    String scope =
+        request.scopes().own.isEmpty()
+            ? request.interpreterGroupId()
+            : request.scopes().widestFirst().get(0);
     return new PlacementRequest(
         request.settingName(), request.userName(), request.labels(), servers.id(), scope);
   }
 
+  /** True if one of the servers has an unused warm process, or one that is ending. */
+  boolean haveSpareProcess(Set<String> ids) {
+    MetadataView view = servers.view().metadata();
+    return view.list(Keys.PROCESS_PREFIX).stream()
+        .filter(entry -> ids.contains(entry.getValue().getProcess().getManager()))
+        .anyMatch(
+            entry ->
+                WarmProcesses.isUnused(view, entry)
+                    || entry.getValue().getProcess().getState() == ProcessState.STOPPING);
+  }
+
   /**
-   * The interpreter group id without the setting id: the user, the note, or a name for all users.
-   * For an isolated run, it is the note without the start time, so that all runs find their files.
+   * All servers that were not tried yet, with the load that they last reported to the leader.
+   *
+   * @param homes see {@link Homes#machines}
    */
-  static String scope(GroupRequest request) {
-    return scope(request.interpreterGroupId(), request.settingId(), request.settingName());
-  }
-
-  static String scope(String group, String settingId, String settingName) {
-    String setting = settingId + "-";
-    String isolated = settingName + "-isolated-";
-    int endOfNote = group.indexOf('-', isolated.length());
-    if (group.startsWith(isolated) && endOfNote >= 0) {
-      return group.substring(isolated.length(), endOfNote);
-    }
-    return group.startsWith(setting) ? group.substring(setting.length()) : group;
-  }
-
-  /** All servers that were not tried yet, with the load that they last reported to the leader. */
-  List<Candidate> present(GroupRequest request, Set<String> tried) {
+  List<Candidate> present(GroupRequest request, Set<String> tried, List<String> homes) {
     ClusterView now = servers.view();
     // The metadata counts by manager. These processes count for another server, or for none.
     Map<String, String> machines = new HashMap<>();
@@ -64,7 +66,7 @@ final class Candidates {
             now.metadata()
                 .get(ProcessCommands.key(group))
                 .ifPresent(entry -> moved.put(entry.getValue().getProcess(), machine)));
-    List<String> homes = Homes.preferred(now.metadata(), request);
+
     return now.servers().stream()
         .filter(server -> !tried.contains(server.id()))
         .map(server -> candidate(server, now.metadata(), request, moved, homes))
@@ -105,6 +107,6 @@ final class Candidates {
         all,
         ofUser,
         notReady(load, request.settingId()),
-        home < 0 ? homes.size() : home);
+        home < 0 ? Candidate.WITHOUT_FILES : home);
   }
 }

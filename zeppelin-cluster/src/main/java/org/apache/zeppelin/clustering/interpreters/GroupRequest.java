@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import com.google.common.collect.ImmutableSortedMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +18,7 @@ public final class GroupRequest {
   private final Map<String, String> properties;
   private final Set<String> labels;
   private final long settingVersion;
-  private final Map<String, String> neighbours;
+  private final Scopes scopes;
   private final String runner;
 
   /**
@@ -57,15 +56,12 @@ public final class GroupRequest {
     this.properties = Map.copyOf(properties);
     this.labels = Set.copyOf(labels);
     this.settingVersion = settingVersion;
-    this.neighbours = Map.of();
+    this.scopes = Scopes.NONE;
     this.runner = userName;
   }
 
   private GroupRequest(
-      GroupRequest other,
-      Map<String, String> properties,
-      Map<String, String> neighbours,
-      String runner) {
+      GroupRequest other, Map<String, String> properties, Scopes scopes, String runner) {
     this.interpreterGroupId = other.interpreterGroupId;
     this.settingId = other.settingId;
     this.settingName = other.settingName;
@@ -74,33 +70,33 @@ public final class GroupRequest {
     this.properties = Map.copyOf(properties);
     this.labels = other.labels;
     this.settingVersion = other.settingVersion;
-    this.neighbours = ImmutableSortedMap.copyOf(neighbours);
+    this.scopes = scopes;
     this.runner = runner;
   }
 
-  /** Returns a copy with these {@linkplain Homes neighbours}. */
-  public GroupRequest beside(Map<String, String> groups) {
-    return new GroupRequest(this, properties, groups, runner);
+  /** Returns a copy for a process with the home of these scopes. */
+  public GroupRequest within(Scopes value) {
+    return new GroupRequest(this, properties, value, runner);
   }
 
   /** Returns a copy for a run of this user. In a shared session, {@link #userName} can differ. */
   public GroupRequest runBy(String user) {
-    return new GroupRequest(this, properties, neighbours, user);
+    return new GroupRequest(this, properties, scopes, user);
   }
 
   String runner() {
     return runner;
   }
 
-  Map<String, String> neighbours() {
-    return neighbours;
+  Scopes scopes() {
+    return scopes;
   }
 
   /** Returns a copy with the changed properties. */
   GroupRequest with(PropertyDiff diff) {
     Map<String, String> changed = new HashMap<>(properties);
     PropertyDiffs.apply(diff, changed);
-    return new GroupRequest(this, changed, neighbours, runner);
+    return new GroupRequest(this, changed, scopes, runner);
   }
 
   public String interpreterGroupId() {

@@ -52,6 +52,8 @@ public final class InterpreterCluster implements AutoCloseable {
   private final MachineWatch machine;
   private final OlderProcesses older;
   private final ProcessImport imports;
+  private final Homes homes;
+  private final HomeHints hints;
   private final ServerChoice choice;
   private final ProcessFinder finder;
   private final LossDiagnosis losses;
@@ -112,9 +114,11 @@ public final class InterpreterCluster implements AutoCloseable {
     // Processes of all servers.
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
     servers.details().reportWaiting(waiting::longest);
+    this.homes = new Homes(metadata, () -> metadata.status().servers(), placement.followsHomes());
+    this.hints = new HomeHints(metadata, homes);
     this.choice =
         new ServerChoice(
-            new Candidates(servers), placement, settings, nanoTicker, metrics, waiting);
+            new Candidates(servers), homes, placement, settings, nanoTicker, metrics, waiting);
     this.starts =
         new ProcessStarts(
             metadata,
@@ -258,9 +262,9 @@ public final class InterpreterCluster implements AutoCloseable {
     return surroundings;
   }
 
-  /** The machines on which paragraphs may have left files. */
-  public Homes homes() {
-    return new Homes(metadata);
+  /** Texts for users whose files may be on another machine. */
+  public HomeHints hints() {
+    return hints;
   }
 
   /** The warm-ups on all machines. */
@@ -268,7 +272,10 @@ public final class InterpreterCluster implements AutoCloseable {
     return new WarmUps(metadata, servers);
   }
 
-  /** The servers that could start the process now, the best first. Blocks, but does not wait. */
+  /**
+   * The servers that could start the process at its home now, the best first. Blocks, but does not
+   * wait.
+   */
   public List<String> serversWithRoom(GroupRequest request) {
     return choice.withRoom(request);
   }
@@ -313,6 +320,8 @@ public final class InterpreterCluster implements AutoCloseable {
       RunningProcess process = find(request, listener);
       if (process.epoch() < request.settingVersion()) {
         warm().endIfUnused(process.ref(), "its setting was changed");
+      } else if (homes.isAway(process.interpreterGroupId(), request.scopes())) {
+        warm().endIfUnused(process.ref(), "its first run has another home");
       }
       if (!surroundings.rejects(process.ref(), request)
           && warm().use(process.ref(), request.userName(), request.noteId(), first)) {

@@ -172,9 +172,9 @@ public final class ProcessEnds {
     return Optional.ofNullable(reason.get());
   }
 
-  /** True for a text of {@link #takeReason} or {@link Homes#hint}, which is not output. */
+  /** True for a text of {@link #takeReason} or {@link HomeHints}, which is not output. */
   public static boolean isReason(String text) {
-    return (text.startsWith("Interpreter ") && text.contains(AFRESH)) || Homes.isHint(text);
+    return (text.startsWith("Interpreter ") && text.contains(AFRESH)) || HomeHints.isHint(text);
   }
 
   /** Adds the notes and users that are recorded for the process. */

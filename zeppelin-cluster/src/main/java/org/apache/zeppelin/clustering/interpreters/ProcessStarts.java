@@ -101,13 +101,18 @@ final class ProcessStarts {
    * Like {@link #claim}, for a {@linkplain WarmProcesses warm process}: it waits for nothing, and
    * tries only this server.
    *
-   * @return empty if the group has a process, or properties from a {@code %conf} paragraph
+   * @return empty if the group has a process, another home, or properties from a {@code %conf}
+   *     paragraph
    */
   Optional<RunningProcess> claimWarm(GroupRequest request, String server, long keepMillis)
       throws IOException {
     String group = request.interpreterGroupId();
     String session = servers.requireSession();
     List<Command> commands = ProcessCommands.claim(request, servers.id(), session);
+    long before = metadata.local().index();
+    if (!choice.settle(request, server)) {
+      return Optional.empty();
+    }
     inUse.add(group);
     try {
       Result claim =
@@ -118,6 +123,7 @@ final class ProcessStarts {
           : Optional.empty();
     } catch (TException | IOException | RuntimeException e) {
       releaseClaim(group);
+      choice.failed(request, server, before);
       throw new IOException(message(e), e);
     } finally {
       inUse.remove(group);
@@ -162,6 +168,7 @@ final class ProcessStarts {
           server,
           request.interpreterGroupId(),
           failures.get(failures.size() - 1).getCause());
+      choice.failed(request, server, firstEpoch);
       next = choice.next(request, tried, failures, listener);
       if (next.isPresent()) {
         // The start may have succeeded although the answer was lost, so fence off that server.

@@ -54,7 +54,7 @@ final class RemovedNotes implements MetadataListener {
         removed.add(noteId);
         metadata.local().list(ProcessCommands.key("")).forEach(this::look);
         if (metadata.status().leading()) {
-          new Homes(metadata).forget(noteId);
+          new HomeEntries(metadata).forget(noteId);
         }
       }
     } else if (key.startsWith(Keys.PROCESS_PREFIX) && !removed.isEmpty()) {

@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,7 @@ final class ServerChoice {
   private static final Logger LOGGER = LoggerFactory.getLogger(ServerChoice.class);
 
   private final Candidates candidates;
+  private final Homes homes;
   private final Placement placement;
   private final InterpreterSettings settings;
   private final LongSupplier nanoTicker;
@@ -29,12 +32,14 @@ final class ServerChoice {
 
   ServerChoice(
       Candidates candidates,
+      Homes homes,
       Placement placement,
       InterpreterSettings settings,
       LongSupplier nanoTicker,
       ProcessMetrics metrics,
       WaitingStarts waiting) {
     this.candidates = candidates;
+    this.homes = homes;
     this.placement = placement;
     this.settings = settings;
     this.nanoTicker = nanoTicker;
@@ -47,8 +52,28 @@ final class ServerChoice {
     return room.overBudget(request).isPresent()
         ? List.of()
         : placement
-            .decide(candidates.request(request), candidates.present(request, Set.of()))
-            .servers();
+            .decide(
+                candidates.request(request),
+                candidates.present(request, Set.of(), homes.machines(request.scopes())))
+            .servers()
+            .stream()
+            .filter(server -> homes.otherThan(server, request.scopes()).isEmpty())
+            .collect(Collectors.toList());
+  }
+
+  /** Records the start on that server. Returns false if the process has its home elsewhere. */
+  boolean settle(GroupRequest request, String server) {
+    homes.record(request.scopes(), server);
+    return homes.otherThan(server, request.scopes()).isEmpty();
+  }
+
+  /** See {@link Homes#withdraw}. */
+  void failed(GroupRequest request, String server, long index) {
+    try {
+      homes.withdraw(request.scopes(), server, index);
+    } catch (MetadataException e) {
+      LOGGER.info("Home of a failed start not deleted group={}", request.interpreterGroupId(), e);
+    }
   }
 
   void use(Room value) {
@@ -69,7 +94,8 @@ final class ServerChoice {
     boolean confirmed = false;
     try {
       while (true) {
-        List<Candidate> present = candidates.present(request, tried);
+        List<String> machines = homes.machines(request.scopes());
+        List<Candidate> present = candidates.present(request, tried, machines);
         if (present.isEmpty() && !tried.isEmpty()) {
           return Optional.empty();
         }
@@ -78,7 +104,21 @@ final class ServerChoice {
                 .map(reason -> PlacementDecision.overBudget(reason, present))
                 .orElseGet(() -> placement.decide(candidates.request(request), present));
         if (decision.kind() == PlacementDecision.Kind.PLACE) {
-          return Optional.of(decision.servers().get(0));
+          String server = decision.servers().get(0);
+          if (makesRoomAtHome(request, decision, begin)) {
+            pause();
+          } else if (settle(request, server)) {
+            return Optional.of(server);
+          } else if (machines.equals(homes.machines(request.scopes()))) {
+            LOGGER.warn(
+                "Interpreter process starts away from its home group={} homes={} server={}",
+                request.interpreterGroupId(),
+                machines,
+                server);
+            return Optional.of(server);
+          }
+          // Another start may have founded the home, or chosen the machine that stands in.
+          continue;
         }
         boolean refused = decision.kind() == PlacementDecision.Kind.REFUSED;
         long waitMillis = refused ? 0 : settings.placementWaitMillis();
@@ -126,6 +166,15 @@ final class ServerChoice {
     } finally {
       waiting.ended(request);
     }
+  }
+
+  /** A warm process, or one that is ending, must not drive a real one from its home. */
+  private boolean makesRoomAtHome(GroupRequest request, PlacementDecision decision, long begin) {
+    return !decision.shortages().isEmpty()
+        && TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - begin)
+            < settings.stopTimeoutMillis()
+        && candidates.haveSpareProcess(decision.shortages().keySet())
+        && room.make(request, decision.shortages());
   }
 
   private void pause() throws IOException {

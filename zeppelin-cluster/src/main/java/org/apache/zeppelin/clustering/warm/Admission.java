@@ -20,7 +20,7 @@ public final class Admission {
 
   /**
    * @param memoryFraction see {@link WarmSettings#memoryFraction}
-   * @param cpuThreshold above this load, real starts wait; 1 for no limit
+   * @param cpuThreshold a warm-up must keep the load below it; 1 for no limit
    */
   public Admission(double memoryFraction, double cpuThreshold) {
     this.memoryFraction = memoryFraction;
@@ -73,7 +73,7 @@ public final class Admission {
     return cpuThreshold >= 1 || load.getCpuUsed() + Math.min(WARM_UP_CPU, usable / 2) <= usable;
   }
 
-  /** True if a real start would have to wait for the processors. */
+  /** True if the load is above the threshold. */
   public boolean isBusy(Load load) {
     return cpuThreshold < 1 && load.getCpuUsed() > cpuThreshold * load.getCpuCapacity();
   }

@@ -27,6 +27,7 @@ public final class RestAnswers {
   private final StatusApi status;
   private final RunRequests runs;
   private final TokenRequests tokens;
+  private final HomeRequests homes;
   private final Rights rights;
   private final String warning;
   private final ConsoleFiles console = new ConsoleFiles();
@@ -42,6 +43,7 @@ public final class RestAnswers {
       StatusApi status,
       RunRequests runs,
       TokenRequests tokens,
+      HomeRequests homes,
       Rights rights,
       String warning) {
     this.api = api;
@@ -50,6 +52,7 @@ public final class RestAnswers {
     this.status = status;
     this.runs = runs;
     this.tokens = tokens;
+    this.homes = homes;
     this.rights = rights;
     this.warning = warning;
   }
@@ -85,6 +88,9 @@ public final class RestAnswers {
     if (TokenRequests.concerns(path)) {
       return tokens(method, path, content, asker);
     }
+    if (HomeRequests.concerns(path)) {
+      return act(method, path, content, asker);
+    }
     switch (method) {
       case "GET":
         if (LogRequests.concerns(path)) {
@@ -111,6 +117,9 @@ public final class RestAnswers {
   private Answer act(String method, String path, byte[] content, Asker asker) {
     String who = Rights.administrator(asker);
     try {
+      if (HomeRequests.concerns(path)) {
+        return answer(homes.answer(method, path, content, who));
+      }
       if (ProcessActions.isKeep(method, path)) {
         return answer(
             actions.keep(path, new Viewer(asker.name(), rights.administers(asker), Set.of())));

@@ -56,6 +56,7 @@ public final class StatusApi {
   private final Supplier<List<Run>> lateRuns;
   private final Timeline timeline;
   private final Notices notices;
+  private final HomeRequests homes;
   private final BooleanSupplier stillLoggedIn;
   private final String adminRole;
   private final long drainWaitMillis;
@@ -82,6 +83,7 @@ public final class StatusApi {
       Supplier<List<Run>> lateRuns,
       Timeline timeline,
       Notices notices,
+      HomeRequests homes,
       BooleanSupplier stillLoggedIn,
       String adminRole,
       long drainWaitMillis,
@@ -94,6 +96,7 @@ public final class StatusApi {
     this.lateRuns = lateRuns;
     this.timeline = timeline;
     this.notices = notices;
+    this.homes = homes;
     this.stillLoggedIn = stillLoggedIn;
     this.adminRole = adminRole;
     this.drainWaitMillis = drainWaitMillis;
@@ -203,6 +206,10 @@ public final class StatusApi {
     body.add(
         "health", GSON.toJsonTree(admin ? withBackups(health, names, now) : withoutSteps(health)));
     if (admin) {
+      // Last, because the first statement is the verdict.
+      homes
+          .held(status.metadata())
+          .ifPresent(held -> body.getAsJsonArray("health").add(GSON.toJsonTree(held)));
       body.addProperty("server", servers.id());
       body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
       body.add("unused", lists.unused());

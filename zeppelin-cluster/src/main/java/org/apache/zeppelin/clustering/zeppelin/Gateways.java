@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
+import org.apache.zeppelin.clustering.web.HomeRequests;
 import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.ProcessActions;
@@ -141,6 +142,11 @@ final class Gateways implements AutoCloseable {
     this.notices =
         new Notices(
             serverId, peers, services.service().calls(), callMillis, System::currentTimeMillis);
+    HomeRequests homes =
+        new HomeRequests(
+            services.metadata(),
+            () -> services.metadata().status().servers(),
+            settings.placement().followsHomes());
     this.rest =
         new RestGateway(
             new RestAnswers(
@@ -169,6 +175,7 @@ final class Gateways implements AutoCloseable {
                     () -> joined.present().map(member -> member.runs().late()).orElse(List.of()),
                     services.timeline(),
                     notices,
+                    homes,
                     () -> logins().stillLoggedIn(),
                     settings.adminRole(),
                     settings.drainWaitMillis(),
@@ -179,6 +186,7 @@ final class Gateways implements AutoCloseable {
                     this::path,
                     path -> joined.await().tree().local().noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
+                homes,
                 new Rights(settings.adminRole()),
                 settings.securityWarning().orElse("")),
             clientSessions,

@@ -4,9 +4,11 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -19,6 +21,7 @@ import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -172,6 +175,13 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         commit(listed, paths).stream()
             .map(noteId -> "The permissions of note " + noteId)
             .collect(Collectors.toList());
+    if (services.storage().isEmpty() && !services.report().wasCompared(FormerPermissions.FILE)) {
+      // All servers list a shared storage. Its notes come from the one that has their permissions.
+      Set<String> brought = new HashSet<>(paths.keySet());
+      brought.removeIf(
+          id -> FormerPermissions.isExample(paths.get(id)) || former().recorded(id).isEmpty());
+      new HomeEntries(services.metadata()).bringFirst(services.servers().id(), brought);
+    }
     services.report().conflicts(FormerPermissions.FILE, conflicts);
   }
 

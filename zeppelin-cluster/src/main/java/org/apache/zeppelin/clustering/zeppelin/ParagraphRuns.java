@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
+import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Constants;
@@ -361,8 +362,7 @@ final class ParagraphRuns implements ClusterRuns {
         member.get().interpreters().effects().record(started(), interpreter);
       }
       if (reached && result != null) {
-        member.get().interpreters().effects().explain(started(), interpreter, result);
-        tellAboutProcess(result);
+        tellAboutProcess(interpreter, result);
       }
       return member.get().recovery().answered(interpreter, result, failure);
     } finally {
@@ -370,7 +370,7 @@ final class ParagraphRuns implements ClusterRuns {
     }
   }
 
-  private void tellAboutProcess(InterpreterResult result) {
+  private void tellAboutProcess(RemoteInterpreter interpreter, InterpreterResult result) {
     if (paragraph.note().isEmpty() || paragraph.process().isEmpty()) {
       return;
     }
@@ -378,6 +378,8 @@ final class ParagraphRuns implements ClusterRuns {
     RunningProcess process = paragraph.process().get();
     ProcessEnds ends = member.get().interpreters().ends();
     ParagraphNotices notices = member.get().paragraphNotices();
+    LocalEffects effects = member.get().interpreters().effects();
+    notices.tell(started(), result, () -> effects.explain(started(), interpreter, result));
     notices.tell(started(), result, () -> ends.takeReason(process.ref(), noteId));
   }
 

@@ -190,6 +190,10 @@ public class CommandsTest {
         .on("POST processes/spark/ann%20b/stop", "null")
         .on("POST processes/md/restart", 200, "OK", "It starts with the next run", "null")
         .on("POST processes/md/move", "null")
+        .on("GET homes", "[{\"name\":\"ann\",\"machine\":\"host1\",\"of\":\"user ann\"}]")
+        .on("POST homes", "null")
+        .on("POST homes/release", "null")
+        .on("DELETE homes", "null")
         .on("POST notice", "null")
         .on("DELETE notice", "null")
         .on("POST backup", "null");
@@ -201,6 +205,10 @@ public class CommandsTest {
       {"stop", "spark/ann b"},
       {"restart", "md"},
       {"move", "md", "host1"},
+      {"homes"},
+      {"homes", "--set", "cn=ann=host2"},
+      {"homes", "--release", "ann"},
+      {"homes", "--release-all"},
       {"notice", "Pause at 12"},
       {"notice", "--remove"},
       {"backup", "/backup"}
@@ -219,6 +227,10 @@ public class CommandsTest {
             "POST processes/spark/ann%20b/stop {}",
             "POST processes/md/restart {}",
             "POST processes/md/move {\"server\":\"host1:6000\"}",
+            "GET homes",
+            "POST homes {\"name\":\"cn=ann\",\"machine\":\"host2\"}",
+            "POST homes/release {\"name\":\"ann\"}",
+            "DELETE homes",
             "POST notice {\"text\":\"Pause at 12\"}",
             "DELETE notice",
             "POST backup {\"directory\":\"/backup\"}"),

@@ -60,7 +60,7 @@ public class CandidatesTest {
   private List<String> counts(String... tried) {
     GroupRequest request =
         new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
-    return candidates.present(request, Set.of(tried)).stream()
+    return candidates.present(request, Set.of(tried), List.of()).stream()
         .map(CandidatesTest::counts)
         .collect(Collectors.toList());
   }
@@ -94,9 +94,9 @@ public class CandidatesTest {
     when(view.servers()).thenReturn(List.of(busy));
     GroupRequest request =
         new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
-    assertEquals(1, candidates.present(request, Set.of()).get(0).cpu(), 0);
+    assertEquals(1, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
     when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
-    assertEquals(0.5, candidates.present(request, Set.of()).get(0).cpu(), 0);
+    assertEquals(0.5, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
   }
 
   @Test

@@ -3,105 +3,346 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import org.apache.zeppelin.clustering.interpreters.placement.Placement;
+import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.servers.ClusterView;
+import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.junit.Before;
 import org.junit.Test;
 
-/** Which machines a process prefers for their files, and which failures get a hint. */
+/** Where the real placement starts processes on three machines, and what their users are told. */
 public class HomesTest {
 
-  private static final String SH = "sh-shared_process";
-  private static final String PYTHON = "python-ann";
-  private static final Map<String, String> BOTH = Map.of(SH, "sh", PYTHON, "python");
+  private static final List<String> MACHINES = List.of("a", "b", "c");
+
+  // The interpreters, one for each binding mode.
+  private static final String SHARED = "sh";
+  private static final String PER_USER = "user";
+  private static final String PER_NOTE = "note";
+  private static final List<String> ALL = List.of(SHARED, PER_USER, PER_NOTE, "usernote");
 
   private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-  private final Homes homes = new Homes(metadata);
+  private final List<String> members = new ArrayList<>(List.of("a:1", "b:1", "c:1"));
+  private final Map<String, ServerView> views = new TreeMap<>();
+  private final Homes homes = new Homes(metadata, () -> members, true);
+  private final HomeEntries entries = new HomeEntries(metadata);
+  private final HomeHints hints = new HomeHints(metadata, homes);
+  private ServerChoice choice;
 
-  private static GroupRequest request(String group) {
-    String setting = group.replaceFirst("[-_].*", "");
-    return new GroupRequest(group, setting, setting, "ann", "N", Map.of(), Set.of());
+  @Before
+  public void threeMachines() {
+    ClusterView view = mock(ClusterView.class);
+    when(view.servers()).thenAnswer(call -> List.copyOf(views.values()));
+    when(view.metadata()).thenAnswer(call -> metadata.local());
+    Servers servers = mock(Servers.class);
+    when(servers.id()).thenReturn("a:1");
+    when(servers.view()).thenReturn(view);
+    ProcessMetrics metrics = new ProcessMetrics(() -> 0);
+    choice =
+        new ServerChoice(
+            new Candidates(servers),
+            homes,
+            new Placement(new TestPlacement().with("weight.processes", 0.0).build()),
+            new InterpreterSettings(1, 1, 0, 0, 1, 1_000),
+            () -> 0,
+            metrics,
+            new WaitingStarts(() -> 0, metrics));
+    idlest("c");
   }
 
-  private void run(String group, String launcher) {
-    String setting = request(group).settingId();
-    ProcessEntry process =
-        new ProcessEntry(group, setting, setting, "ann", "N", ProcessState.RUNNING, "z:1", "s")
-            .setLauncher(launcher);
-    metadata.apply(Command.put(new PutCommand(Keys.process(group), EntryValue.process(process))));
-    homes.runsIn(group);
+  private void server(String machine, ServerState state, int cpuPercent, int memoryPercent) {
+    ServerEntry entry = new ServerEntry(machine + ":1", machine, 2, 3, 0, state, List.of(), "test");
+    Load load = new Load(100_000, cpuPercent * 1_000L, 100L << 40, (long) memoryPercent << 40);
+    views.put(
+        machine, ServerView.present(entry, Optional.of(new ServerLoad().setLoad(load)), false));
+    put(Keys.server(entry.getId()), EntryValue.server(entry));
   }
 
-  private String best(GroupRequest request) {
-    return Homes.preferred(metadata.local(), request).get(0);
+  private void idlest(String machine) {
+    MACHINES.forEach(each -> server(each, ServerState.ONLINE, each.equals(machine) ? 0 : 100, 0));
+  }
+
+  private void put(String key, EntryValue value) {
+    metadata.apply(Command.put(new PutCommand(key, value)));
+  }
+
+  private void bring(String machine, String note, String owner) {
+    metadata.setOwners(note, owner);
+    entries.bring(machine + ":1", List.of(note), List.of());
+  }
+
+  /** For the first of the interpreters that the note uses. */
+  private static GroupRequest request(
+      String user, String note, boolean isolated, List<String> used) {
+    Map<String, String> groups = new LinkedHashMap<>();
+    for (String name : used) {
+      String scope = Scopes.name(name.contains(PER_USER), user, name.contains(PER_NOTE), note);
+      groups.put(name + "-" + (isolated ? "isolated-" + note : scope), scope);
+    }
+    String group = groups.keySet().iterator().next();
+    return new GroupRequest(group, used.get(0), used.get(0), user, note, Map.of(), Set.of())
+        .within(new Scopes(groups.get(group), user, note, isolated, true, Set.of(), groups));
+  }
+
+  private static GroupRequest byHand(String user, String note, String... used) {
+    return request(user, note, false, List.of(used));
+  }
+
+  /** Starts or restarts the process, and returns its machine. */
+  private String start(GroupRequest request) throws IOException {
+    String server = choice.next(request, Set.of(), List.of(), reason -> {}).orElseThrow();
+    putProcess(request, server, ProcessState.RUNNING);
+    return Membership.host(server);
+  }
+
+  private void putProcess(GroupRequest request, String server, ProcessState state) {
+    String group = request.interpreterGroupId();
+    metadata.apply(EntryCommands.remove(Keys.process(group)));
+    put(
+        Keys.process(group),
+        EntryValue.process(
+            new ProcessEntry(
+                    group,
+                    request.settingId(),
+                    request.settingName(),
+                    request.userName(),
+                    request.noteId(),
+                    state,
+                    server,
+                    "s")
+                .setLauncher(server)));
+  }
+
+  private String notice(GroupRequest request) {
+    return hints
+        .takeNotice(
+            request.interpreterGroupId(), request.userName(), request.noteId(), request::scopes)
+        .orElse("");
+  }
+
+  private String hint(GroupRequest request) {
+    return hints.hint(request.interpreterGroupId(), request.scopes()).orElse("");
+  }
+
+  private static List<String> someInterpreters(Random random) {
+    List<String> used = new ArrayList<>(ALL);
+    Collections.shuffle(used, random);
+    return used.subList(0, 1 + random.nextInt(3));
   }
 
   @Test
-  public void scopesAreOrderedFromWideToNarrow() {
-    Map<String, String> all = Map.of(SH, "sh", PYTHON, "python", "r-N", "r");
-    assertEquals(
-        List.of("shared_process", "ann", "N", "ann-N"),
-        Homes.scopes(request("spark-ann-N").beside(all)));
+  public void broughtWorkStartsAtHomeExactlyWhenItsHomeCanStartIt() throws IOException {
+    for (int seed = 0; seed < 40; seed++) {
+      Random random = new Random(seed);
+      String home = MACHINES.get(seed % 3);
+      entries.release(any -> true);
+      bring(home, "OLD", "ann");
+      for (int step = 0; step < 25; step++) {
+        MACHINES.forEach(
+            each -> server(each, ServerState.ONLINE, random.nextInt(101), random.nextInt(95)));
+        int fault = random.nextInt(6);
+        if (fault < 2) {
+          server(home, fault == 0 ? ServerState.OFFLINE : ServerState.DRAINING, 0, 0);
+        } else if (fault == 2) {
+          server(home, ServerState.ONLINE, 0, 99);
+        }
+        // An old user in any note, or any user in an old note.
+        String user = random.nextBoolean() ? "ann" : "new" + random.nextInt(3);
+        String note = user.equals("ann") && random.nextBoolean() ? "NEW" : "OLD";
+        GroupRequest request = request(user, note, random.nextBoolean(), someInterpreters(random));
+        String where = "seed " + seed + ", step " + step;
+        assertEquals(where, fault > 2 ? List.of(home + ":1") : List.of(), choice.withRoom(request));
+        assertEquals(where, fault > 2, start(request).equals(home));
+        assertEquals(where, fault > 2, notice(request).isEmpty());
+        assertEquals(where, "", notice(request));
+      }
+    }
   }
 
   @Test
-  public void aProcessFollowsTheWidestScopeOfItsNoteThatHasAMachine() {
-    run(PYTHON, "a:1");
-    assertEquals("a", best(request(SH).beside(BOTH)));
-    run(SH, "b:1");
-    run(SH, "c:1");
-    assertEquals("c", best(request(PYTHON).beside(BOTH)));
-    assertEquals("b", best(request("r-shared_process").beside(Map.of(PYTHON, "python"))));
-    assertEquals("a", best(request("spark-ann")));
+  public void allInterpretersOfANoteMeetByHandAndOnASchedule() throws IOException {
+    for (int seed = 0; seed < 40; seed++) {
+      Random random = new Random(seed);
+      entries.release(any -> true);
+      for (int step = 0; step < 10; step++) {
+        String user = "user" + random.nextInt(3);
+        String note = "N" + random.nextInt(3);
+        List<String> used = someInterpreters(random);
+        Set<String> machines = new HashSet<>();
+        for (int run = 0; run < 4; run++) {
+          idlest(MACHINES.get(random.nextInt(3)));
+          Collections.rotate(used, 1);
+          machines.add(start(request(user, note, random.nextBoolean(), used)));
+        }
+        assertEquals("seed " + seed + ", step " + step, 1, machines.size());
+      }
+    }
   }
 
   @Test
-  public void onlyAnotherMachineGivesAHint() {
-    run(SH, "a:1");
-    run(PYTHON, "a:2");
-    assertEquals(Optional.empty(), homes.hint(PYTHON, BOTH));
-    run(PYTHON, "b:1");
-    String hint = homes.hint(PYTHON, BOTH).orElseThrow();
-    assertTrue(hint, hint.contains("on machine b, but interpreter sh runs on a."));
-    assertTrue("not the error of a run", ProcessEnds.isReason(hint));
-    assertEquals(Optional.empty(), homes.hint(PYTHON, Map.of()));
-  }
-
-  @Test
-  public void aScheduleThatHasMovedGetsAHintAndReturns() {
-    run("sh-isolated-N-1", "a:1");
-    long version = metadata.local().version("home/N");
-    run("sh-isolated-N-2", "a:1");
-    assertEquals("no commit", version, metadata.local().version("home/N"));
-    assertEquals(Optional.empty(), homes.hint("sh-isolated-N-2", Map.of()));
-    run("sh-isolated-N-3", "b:1");
-    String hint = homes.hint("sh-isolated-N-3", Map.of()).orElseThrow();
-    assertTrue(hint, hint.contains("on machine b, but earlier runs of this note used a."));
-    assertEquals("a", best(request("sh-isolated-N-4")));
-  }
-
-  @Test
-  public void aProcessAwayFromItsUsersFilesGetsAHintUntilItReturns() {
-    Map<String, String> alone = Map.of(PYTHON, "python");
-    run(PYTHON, "a:1");
-    run(PYTHON, "b:1");
-    String hint = homes.hint(PYTHON, alone).orElseThrow();
+  public void aNewUserGoesToTheLeastLoadedMachineAndStays() throws IOException {
+    bring("a", "OLD", "ann");
+    metadata.setOwners("NEW");
+    for (String machine : MACHINES) {
+      idlest(machine);
+      assertEquals(machine, start(byHand("of " + machine, "NEW", PER_USER)));
+    }
+    assertEquals("b", start(byHand("of b", "NEW", PER_USER)));
+    String hint = hint(byHand("of b", "OLD", PER_USER));
     assertTrue(hint, hint.contains("on machine b, but earlier paragraphs ran on a."));
-    run("python-isolated-N-1", "b:1");
-    assertEquals(Optional.of(hint), homes.hint("python-isolated-N-1", Map.of()));
-    run(PYTHON, "a:1");
-    assertEquals(Optional.empty(), homes.hint(PYTHON, alone));
+  }
+
+  @Test
+  public void eachOfTwoOldServersKeepsItsWork() throws IOException {
+    assertEquals("before the import", "c", start(byHand("ann", "N", SHARED)));
+    bring("a", "A", "ann");
+    bring("b", "B", "bob");
+    assertEquals("a", start(byHand("bob", "B", SHARED)));
+    assertEquals("b", start(byHand("bob", "A", PER_USER)));
+    assertEquals("a", start(byHand("bob", "A", PER_NOTE)));
+    assertEquals("b", start(byHand("ann", "B", PER_NOTE)));
+  }
+
+  @Test
+  public void homesOfTheFormerReleaseStay() throws IOException {
+    put("home/shared_process", EntryValue.home(new HomeEntry(List.of("a", "c"))));
+    put("home/N", EntryValue.home(new HomeEntry(List.of("b"))));
+    GroupRequest nightly = request("ann", "N", true, List.of(SHARED));
+    assertEquals("b", start(nightly));
+    assertEquals("a", start(byHand("ann", "N", SHARED)));
+    assertEquals("b", start(byHand("ann", "N", PER_NOTE)));
+    entries.release("N"::equals);
+    assertEquals("a", start(nightly));
+  }
+
+  @Test
+  public void interpretersLeaveTogetherAndReturnOneAtATime() throws IOException {
+    GroupRequest first = byHand("ann", "N", SHARED, PER_USER);
+    GroupRequest second = byHand("ann", "N", PER_USER, SHARED);
+    bring("a", "N", "ann");
+    server("a", ServerState.DRAINING, 0, 0);
+    assertEquals("c", start(first));
+    idlest("b");
+    server("a", ServerState.DRAINING, 0, 0);
+    assertEquals("c", start(second));
+    assertTrue(notice(first).contains("is a, which is not available now."));
+    assertTrue("each user is told", ProcessEnds.isReason(notice(byHand("bob", "N", SHARED))));
+    assertEquals("", notice(byHand("ann", "OTHER", SHARED)));
+
+    idlest("b");
+    assertTrue(notice(first).contains("Restart the interpreter"));
+    assertEquals("", notice(first));
+    assertTrue(hint(first).contains("Restart the interpreter"));
+    assertEquals("a", start(second));
+    assertTrue(hint(second).contains("on machine a, but interpreter sh runs on c."));
+    assertEquals("a", start(first));
+    assertEquals("", hint(first) + hint(second));
+  }
+
+  @Test
+  public void twoFirstStartsAtOnceFoundOneHome() throws IOException {
+    GroupRequest request = byHand("ann", "N", PER_USER);
+    metadata.beforeNextCommit(commands -> homes.record(request.scopes(), "b:1"));
+    assertEquals("b", start(request));
+  }
+
+  @Test
+  public void aFailedStartFoundsNoHomeAndDeletesNoOlderOne() throws IOException {
+    GroupRequest request = byHand("ann", "N", PER_USER);
+    long before = metadata.local().index();
+    start(request);
+    choice.failed(request, "c:1", metadata.local().index());
+    assertEquals(List.of("c"), homes.machines(request.scopes()));
+    choice.failed(request, "c:1", before);
+    assertEquals(List.of(), homes.machines(request.scopes()));
+  }
+
+  @Test
+  public void aFullHomeYieldsUnlessAProcessThereIsAboutToEnd() throws IOException {
+    bring("a", "N", "ann");
+    server("a", ServerState.ONLINE, 0, 99);
+    choice.use(
+        (request, shortages) -> {
+          idlest("c");
+          return true;
+        });
+    assertEquals("c", start(byHand("ann", "N", SHARED)));
+    putProcess(byHand("bob", "N", PER_USER), "a:1", ProcessState.STOPPING);
+    assertEquals("a", start(byHand("ann", "N", SHARED)));
+  }
+
+  @Test
+  public void aHomeDoesNotYieldBeforeItsFirstHeartbeatAtANewLeader() {
+    bring("a", "N", "ann");
+    ServerEntry entry =
+        metadata.local().get(Keys.server("a:1")).orElseThrow().getValue().getServer();
+    views.put("a", ServerView.present(entry, Optional.empty(), false));
+    String why =
+        assertThrows(LaunchException.class, () -> start(byHand("ann", "N", SHARED))).getMessage();
+    assertTrue(why, why.contains("waits for its home"));
+  }
+
+  @Test
+  public void changedReleasedAndRemovedHomesHoldNothing() throws IOException {
+    GroupRequest request = byHand("ann", "N", PER_USER);
+    bring("a", "N", "ann");
+    entries.set("ann", "b");
+    assertEquals("b", start(request));
+    assertEquals(
+        "another policy",
+        List.of(),
+        new Homes(metadata, () -> members, false).machines(request.scopes()));
+    entries.release(any -> true);
+    assertEquals("c", start(request));
+    idlest("a");
+    members.remove("c:1");
+    views.remove("c");
+    assertEquals("a", start(request));
+    assertEquals("", notice(request));
+  }
+
+  @Test
+  public void aRemovedNoteLeavesNoEntry() throws IOException {
+    for (String interpreter : ALL) {
+      start(byHand("ann", "N", interpreter));
+    }
+    start(byHand("ann", "MN", PER_NOTE));
+    entries.forget("N");
+    assertEquals(
+        Set.of("shared_process", "ann", "note/MN"),
+        metadata.local().versions(Keys.HOME_PREFIX).keySet());
   }
 
   @Test
@@ -115,7 +356,7 @@ public class HomesTest {
             "cannot open the connection",
             "there is no package called 'a'",
             "ExitValue: 1")) {
-      assertTrue(error, Homes.mayLackFile(error));
+      assertTrue(error, HomeHints.mayLackFile(error));
     }
     for (String error :
         List.of(
@@ -123,21 +364,7 @@ public class HomesTest {
             "NameError: name 'a' is not defined",
             "<console>:1: error: not found: value a",
             "Python was killed (SIGKILL)")) {
-      assertFalse(error, Homes.mayLackFile(error));
+      assertFalse(error, HomeHints.mayLackFile(error));
     }
-  }
-
-  @Test
-  public void aRemovedNoteLeavesNoEntry() {
-    List.of(PYTHON, "r-ann-N", "sh-isolated-N-1", "r-MN").forEach(group -> run(group, "a:1"));
-    homes.forget("N");
-    assertEquals(Set.of("ann", "MN"), metadata.local().versions(Keys.HOME_PREFIX).keySet());
-  }
-
-  @Test
-  public void clientSessionsAndProcessesWithoutAKnownMachineAreNotRecorded() {
-    run("sh_1772330584000", "a:1");
-    run(PYTHON, null);
-    assertEquals(List.of(), metadata.local().list(Keys.HOME_PREFIX));
   }
 }

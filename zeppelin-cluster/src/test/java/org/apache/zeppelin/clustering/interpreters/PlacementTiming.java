@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
@@ -22,7 +23,7 @@ public final class PlacementTiming {
     for (int i = 0; i < count; i++) {
       long begin = System.nanoTime();
       if (placement
-          .decide(candidates.request(request), candidates.present(request, Set.of()))
+          .decide(candidates.request(request), candidates.present(request, Set.of(), List.of()))
           .servers()
           .isEmpty()) {
         throw new IllegalStateException("The placement found no server for the process");

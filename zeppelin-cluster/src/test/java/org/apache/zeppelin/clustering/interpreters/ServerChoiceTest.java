@@ -32,6 +32,7 @@ public class ServerChoiceTest {
   private final ServerChoice choice =
       new ServerChoice(
           mock(Candidates.class),
+          mock(Homes.class),
           placement,
           new InterpreterSettings(1, 1, WAIT_MILLIS, 0, 1, 1_000),
           now::get,

@@ -25,7 +25,7 @@ public class RestAnswersTest {
             1);
     ClusterActions actions = new ClusterActions(null, null, null, null, null, processes, null, 1);
     RestAnswers answers =
-        new RestAnswers(null, actions, null, null, null, null, new Rights("admin"), "");
+        new RestAnswers(null, actions, null, null, null, null, null, new Rights("admin"), "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));
     assertEquals(503, answer.status());
     assertTrue(answer.json(), answer.json().contains("This server is still joining"));
@@ -43,7 +43,7 @@ public class RestAnswersTest {
     StatusApi status = mock(StatusApi.class);
     when(status.answer("status", "", ann, false)).thenThrow(joining);
     RestAnswers answers =
-        new RestAnswers(api, null, null, status, null, null, new Rights("admin"), "");
+        new RestAnswers(api, null, null, status, null, null, null, new Rights("admin"), "");
     for (String path : List.of("notes", "status")) {
       Answer answer = answers.answer("GET", path, "", new byte[0], ann);
       assertEquals(path, 503, answer.status());

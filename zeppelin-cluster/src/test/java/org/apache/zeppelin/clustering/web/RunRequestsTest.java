@@ -51,6 +51,7 @@ public class RunRequestsTest {
               id -> Optional.ofNullable(paths.get(id)),
               path -> paths.keySet().stream().filter(id -> paths.get(id).equals(path)).findFirst()),
           null,
+          null,
           new Rights("admin"),
           "");
 

@@ -62,6 +62,7 @@ public class StatusApiTest {
           runs::late,
           timeline,
           notices,
+          new HomeRequests(metadata, () -> SERVERS, true),
           loggedIn::get,
           "chief",
           600_000,

@@ -3,12 +3,19 @@ package org.apache.zeppelin.clustering.interpreters.placement;
 
 import java.util.Objects;
 import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 
 /** Load, limits and labels of a server, as input for the placement. Immutable. */
 public final class Candidate {
+
+  /** The {@link #distance} of a machine that has none of the files. */
+  public static final int WITHOUT_FILES = Integer.MAX_VALUE;
+
+  /** Begins the reason of a server that is {@link #notReady} only for a while. */
+  public static final String DOWNLOADING = "is downloading the dependencies of interpreter ";
 
   private final ServerView server;
   private final Load load;
@@ -113,7 +120,17 @@ public final class Candidate {
     return notReady;
   }
 
-  /** Lowest for the machine that most probably has the files of the process. */
+  /** True if the server is online, and lacks only its first heartbeat or the end of a download. */
+  boolean isSoonReady() {
+    return server.state() == ServerState.ONLINE
+        && (server.load().isEmpty() || notReady.startsWith(DOWNLOADING));
+  }
+
+  String machine() {
+    return Membership.host(server.id());
+  }
+
+  /** 0 for the home of the process, and more for each machine that has stood in for it. */
   public int distance() {
     return distance;
   }

@@ -62,15 +62,47 @@ public final class Placement {
       Optional<Obstacle> obstacle = obstacle(request, server);
       obstacle.ifPresentOrElse(obstacles::add, () -> admitted.add(server));
     }
-    if (!admitted.isEmpty()) {
-      return PlacementDecision.place(
-          policy.rank(request, admitted).stream()
-              .map(Candidate::server)
-              .collect(Collectors.toList()));
+    if (admitted.isEmpty()) {
+      return explain(request, obstacles).lacking(shortages(obstacles));
     }
+    List<Obstacle> atHome = new ArrayList<>();
+    if (admitted.stream().noneMatch(server -> server.distance() == 0)) {
+      for (Candidate server : byId) {
+        if (server.distance() == 0 && server.labels().containsAll(request.labels())) {
+          Obstacle obstacle = obstacle(request, server).orElseThrow();
+          if (server.isSoonReady()) {
+            String reason =
+                server.notReady().isEmpty() ? "has not reported its load yet" : obstacle.reason();
+            return PlacementDecision.wait(
+                "Interpreter "
+                    + request.setting()
+                    + " waits for its home: "
+                    + server.server()
+                    + " "
+                    + reason
+                    + ".",
+                Map.of(server.server(), reason));
+          }
+          atHome.add(obstacle);
+        }
+      }
+    }
+    return PlacementDecision.place(
+            policy.rank(request, admitted).stream()
+                .map(Candidate::server)
+                .collect(Collectors.toList()))
+        .lacking(shortages(atHome));
+  }
+
+  /** See {@link PlacementSettings#followsHomes}. */
+  public boolean followsHomes() {
+    return settings.followsHomes();
+  }
+
+  private static Map<String, Shortage> shortages(List<Obstacle> obstacles) {
     Map<String, Shortage> shortages = new HashMap<>();
     obstacles.forEach(each -> each.shortage().ifPresent(it -> shortages.put(each.server(), it)));
-    return explain(request, obstacles).lacking(shortages);
+    return shortages;
   }
 
   /**

@@ -64,7 +64,10 @@ public final class PlacementDecision {
     return new PlacementDecision(kind, servers, reason, obstacles, lacks);
   }
 
-  /** The servers on which the end of another process would help. */
+  /**
+   * The servers on which the end of another process would help. With {@link Kind#PLACE}, those of a
+   * home that is full.
+   */
   public Map<String, Shortage> shortages() {
     return shortages;
   }

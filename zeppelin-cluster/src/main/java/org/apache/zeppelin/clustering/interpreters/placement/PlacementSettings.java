@@ -7,6 +7,8 @@ public final class PlacementSettings {
   /** Name of the setting for {@link #policy}. */
   public static final String POLICY = "zeppelin.cluster.placement.policy";
 
+  private static final String CPU_THRESHOLD = "zeppelin.cluster.placement.threshold.cpu";
+
   /** Reads the settings of a server by their names. Throws an exception for an invalid value. */
   public interface Source {
 
@@ -33,6 +35,7 @@ public final class PlacementSettings {
   final double processWeight;
 
   private final double cpuThreshold;
+  private final double warmCpuThreshold;
 
   /** Memory usage, 0 to 1, above which a server gets no process; 1 for no limit. */
   final double memoryThreshold;
@@ -69,9 +72,11 @@ public final class PlacementSettings {
     this.cpuWeight = source.decimal("zeppelin.cluster.placement.weight.cpu", 1);
     this.memoryWeight = source.decimal("zeppelin.cluster.placement.weight.memory", 1);
     this.processWeight = source.decimal("zeppelin.cluster.placement.weight.processes", 1);
-    this.cpuThreshold = source.threshold("zeppelin.cluster.placement.threshold.cpu", 0.9);
+    boolean limitsCpu = !source.text(CPU_THRESHOLD, "").isEmpty();
+    this.cpuThreshold = limitsCpu ? source.threshold(CPU_THRESHOLD, 1) : 1;
+    this.warmCpuThreshold = limitsCpu ? cpuThreshold : 0.9;
     this.memoryThreshold = source.threshold("zeppelin.cluster.placement.threshold.memory", 0.95);
-    this.togetherThreshold = source.threshold("zeppelin.cluster.placement.threshold.together", 0.7);
+    this.togetherThreshold = source.threshold("zeppelin.cluster.placement.threshold.together", 1);
     this.maxProcessesPerServer = source.whole("zeppelin.cluster.placement.max", 0, 0);
     this.maxProcessesPerUser = source.whole("zeppelin.cluster.placement.user.max", 0, 0);
     this.maxProcessesPerUserPerServer =
@@ -88,5 +93,15 @@ public final class PlacementSettings {
   /** CPU usage, 0 to 1, above which a server gets no process; 1 for no limit. */
   public double cpuThreshold() {
     return cpuThreshold;
+  }
+
+  /** Like {@link #cpuThreshold}, for warm processes, which use only spare processors. */
+  public double warmCpuThreshold() {
+    return warmCpuThreshold;
+  }
+
+  /** True if the policy starts processes at their homes. */
+  public boolean followsHomes() {
+    return policy.equals(Policies.TOGETHER);
   }
 }

@@ -2,9 +2,9 @@
 package org.apache.zeppelin.clustering.interpreters.placement;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.servers.RendezvousHash;
 /** The built-in placement policies, by their name in the settings. */
 public final class Policies {
 
-  /** Processes of one user or note start on the same server, while it has capacity. */
+  /** The home of the process; without one, the machine with the lowest load. */
   public static final String TOGETHER = "together";
 
   /** The server with the lowest load relative to its weight. */
@@ -29,6 +29,10 @@ public final class Policies {
 
   private static final Comparator<Candidate> BY_ID = Comparator.comparing(Candidate::server);
 
+  private interface Order {
+    Comparator<Candidate> of(PlacementRequest request, List<Candidate> all);
+  }
+
   private Policies() {}
 
   /**
@@ -37,34 +41,24 @@ public final class Policies {
    * @throws IllegalArgumentException when there is no such policy; the message names the setting
    */
   public static PlacementPolicy named(PlacementSettings settings) {
-    Map<String, Function<PlacementRequest, Comparator<Candidate>>> policies = new TreeMap<>();
+    Map<String, Order> policies = new TreeMap<>();
     Comparator<Candidate> leastLoaded =
         Comparator.comparingDouble(server -> load(settings, server) / server.weight());
-    policies.put(LEAST_LOADED, request -> leastLoaded);
-    double most = settings.togetherThreshold;
-    Predicate<Candidate> hasRoom = server -> server.cpu() <= most && server.memory() <= most;
-    policies.put(
-        TOGETHER,
-        request ->
-            Comparator.<Candidate, Boolean>comparing(server -> !hasRoom.test(server))
-                .thenComparingInt(server -> hasRoom.test(server) ? server.distance() : 0)
-                .thenComparingDouble(
-                    server ->
-                        hasRoom.test(server)
-                            ? RendezvousHash.rank(request.scope(), server.server(), server.weight())
-                            : 0)
-                .thenComparing(leastLoaded));
+    policies.put(LEAST_LOADED, (request, all) -> leastLoaded);
+    policies.put(TOGETHER, (request, all) -> together(settings, request, all));
     policies.put(
         SPREAD,
-        request -> Comparator.comparingDouble(server -> server.processes() / server.weight()));
-    policies.put(PACK, request -> Comparator.comparingDouble(server -> -load(settings, server)));
+        (request, all) ->
+            Comparator.comparingDouble(server -> server.processes() / server.weight()));
+    policies.put(
+        PACK, (request, all) -> Comparator.comparingDouble(server -> -load(settings, server)));
     policies.put(
         LOCAL_FIRST,
-        request ->
+        (request, all) ->
             Comparator.<Candidate, Boolean>comparing(
                     server -> !server.server().equals(request.localServer()))
                 .thenComparing(leastLoaded));
-    Function<PlacementRequest, Comparator<Candidate>> policy = policies.get(settings.policy());
+    Order policy = policies.get(settings.policy());
     if (policy == null) {
       throw new IllegalArgumentException(
           "zeppelin.cluster.placement.policy is '"
@@ -74,8 +68,28 @@ public final class Policies {
     }
     return (request, candidates) ->
         candidates.stream()
-            .sorted(policy.apply(request).thenComparing(BY_ID))
+            .sorted(policy.of(request, candidates).thenComparing(BY_ID))
             .collect(Collectors.toList());
+  }
+
+  private static Comparator<Candidate> together(
+      PlacementSettings settings, PlacementRequest request, List<Candidate> all) {
+    double most = settings.togetherThreshold;
+    Predicate<Candidate> hasRoom =
+        server -> most >= 1 || (server.cpu() <= most && server.memory() <= most);
+    Map<String, Double> loads =
+        all.stream()
+            .collect(
+                Collectors.toMap(
+                    Candidate::machine,
+                    server -> load(settings, server) / server.weight(),
+                    Math::min));
+    return Comparator.<Candidate, Boolean>comparing(server -> !hasRoom.test(server))
+        .thenComparingInt(server -> hasRoom.test(server) ? server.distance() : 0)
+        .thenComparingDouble(server -> loads.get(server.machine()))
+        // The servers of one machine can have different working directories.
+        .thenComparingDouble(
+            server -> RendezvousHash.rank(request.scope(), server.server(), server.weight()));
   }
 
   /** The weighted sum of CPU usage, memory usage and processes per core. An idle server has 0. */

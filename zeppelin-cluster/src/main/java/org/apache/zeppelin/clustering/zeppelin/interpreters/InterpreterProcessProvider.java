@@ -50,7 +50,7 @@ public final class InterpreterProcessProvider {
   private final SilentProcesses silence;
   private final Neighbours neighbours;
 
-  /** Finds the groups that the paragraphs of a note use, with the names of their settings. */
+  /** Finds the groups that the paragraphs of a note use, with their scopes. */
   @FunctionalInterface
   public interface Neighbours {
     Map<String, String> of(Note note, String user, ManagedInterpreterGroup group);
@@ -181,7 +181,11 @@ public final class InterpreterProcessProvider {
         Optional.ofNullable(paragraph.running())
             .map(Paragraph::getAuthenticationInfo)
             .map(AuthenticationInfo::getUser)
+            // A process of one user is never started for another one.
+            .filter(any -> !setting.getOption().perUserIsolated())
             .orElse(user);
+    Map<String, String> others =
+        paragraph.note().map(note -> neighbours.of(note, runner, group)).orElse(Map.of());
     return new GroupRequest(
             group.getId(),
             setting.getId(),
@@ -192,7 +196,7 @@ public final class InterpreterProcessProvider {
             labels(properties),
             groups.settingVersion(group))
         .runBy(runner)
-        .beside(paragraph.note().map(note -> neighbours.of(note, runner, group)).orElse(Map.of()));
+        .within(SettingScopes.of(setting, group.getId(), runner, paragraph.noteId(), others));
   }
 
   static Set<String> labels(Properties properties) {

@@ -55,29 +55,37 @@ public final class NextProcess {
       throw new IOException(
           "the process is older than the cluster, so its user is not known. The next run starts it");
     }
-    GroupRequest request = request(setting, group, former.getUserName(), former.getNoteId());
+    GroupRequest request =
+        request(setting, group, former.getUserName(), former.getNoteId(), Map.of());
     return cluster.find(request, obstacle -> {});
   }
 
   /**
    * Describes a process with the present properties of the setting.
    *
+   * @param neighbours see {@link SettingScopes#of}
    * @throws IOException if this server cannot apply the setting
    */
-  public GroupRequest request(InterpreterSetting setting, String group, String user, String noteId)
+  public GroupRequest request(
+      InterpreterSetting setting,
+      String group,
+      String user,
+      String noteId,
+      Map<String, String> neighbours)
       throws IOException {
     // Before the properties: a change in between makes the start fail instead of being ignored.
     long version = versions.of(setting.getId(), 0);
     Properties properties = setting.getJavaProperties();
     return new GroupRequest(
-        group,
-        setting.getId(),
-        setting.getName(),
-        user,
-        noteId,
-        InterpreterProcessProvider.strings(properties),
-        InterpreterProcessProvider.labels(properties),
-        version);
+            group,
+            setting.getId(),
+            setting.getName(),
+            user,
+            noteId,
+            InterpreterProcessProvider.strings(properties),
+            InterpreterProcessProvider.labels(properties),
+            version)
+        .within(SettingScopes.of(setting, group, user, noteId, neighbours));
   }
 
   public static Map<String, String> properties(InterpreterSetting setting) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 
@@ -49,7 +50,7 @@ public final class SettingReadiness {
       case READY:
         return Optional.empty();
       case DOWNLOADING_DEPENDENCIES:
-        return Optional.of("is downloading the dependencies of interpreter " + setting.getName());
+        return Optional.of(Candidate.DOWNLOADING + setting.getName());
       default:
         return Optional.of(
             "could not download the dependencies of interpreter "

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.hash.Hashing;
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
@@ -28,6 +31,12 @@ import org.apache.zeppelin.user.AuthenticationInfo;
  */
 @TouchesZeppelin("import notes from the former storage")
 public final class FormerNotes {
+
+  /** Zeppelin resets the users of paragraphs when it parses a file. */
+  private static final Pattern USER =
+      Pattern.compile("\"(?:user|cronExecutingUser)\" ?: ?(\"[^\"\\n]{0,255}[^\"\\\\]\")");
+
+  private final Set<String> runners = ConcurrentHashMap.newKeySet();
 
   private final OwnNotebookRepo storage;
   private final GitHistory history;
@@ -126,6 +135,9 @@ public final class FormerNotes {
       String json = new String(file, encoding);
       Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
       ParagraphUsers.keep(note, json, users);
+      USER.matcher(json)
+          .results()
+          .forEach(user -> runners.add(new Gson().fromJson(user.group(1), String.class)));
       content = new Content(note, file);
     } else {
       NoteInfo file = listed.get(noteId);
@@ -139,6 +151,11 @@ public final class FormerNotes {
     content.note.setId(noteId);
     content.note.setPath(storage.formerPath(noteId).orElse(info.getPath()));
     return content;
+  }
+
+  /** Who has run or scheduled the notes whose files were read. */
+  Set<String> runners() {
+    return Set.copyOf(runners);
   }
 
   /** The revisions of a note, the oldest first. The history must be open. */

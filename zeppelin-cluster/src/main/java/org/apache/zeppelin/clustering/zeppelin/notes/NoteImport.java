@@ -18,9 +18,11 @@ import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -262,7 +264,10 @@ public final class NoteImport implements Runnable {
       former.history().open();
       report.add(former.history().damage());
     }
+    // Before the first note can run, and again for the users in the files.
+    bringHomes(toImport);
     copy(toImport);
+    bringHomes(toImport);
     int missing = missing(notes).size();
     if (missing != left) {
       left = missing;
@@ -288,6 +293,19 @@ public final class NoteImport implements Runnable {
       }
     }
     return true;
+  }
+
+  private void bringHomes(List<NoteInfo> notes) {
+    MetadataView view = metadata.local();
+    // Notes from a backup or from the shared storage of this cluster have their homes already.
+    if (view.version(Keys.RESTORED) == 0 && view.version(Keys.STORAGE_LISTED) == 0) {
+      List<String> real =
+          notes.stream()
+              .filter(note -> !FormerPermissions.isExample(note.getPath()))
+              .map(NoteInfo::getId)
+              .collect(Collectors.toList());
+      new HomeEntries(metadata).bring(servers.id(), real, former.runners());
+    }
   }
 
   /**

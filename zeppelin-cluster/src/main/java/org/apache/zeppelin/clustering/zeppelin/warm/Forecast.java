@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.interpreters.placement.ExpectedMemory;
 import org.apache.zeppelin.clustering.warm.WarmRules;
 import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingScopes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -38,20 +39,6 @@ public final class Forecast {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Forecast.class);
   private static final String CONF = "conf";
-
-  /** Interpreter groups that only display text, or send it to a service. */
-  private static final Set<String> WITHOUT_FILES =
-      Set.of(
-          "angular",
-          "bigquery",
-          "cassandra",
-          "elasticsearch",
-          "influxdb",
-          "jdbc",
-          "livy",
-          "md",
-          "neo4j",
-          "sparql");
 
   private final InterpreterSettingManager settings;
   private final ZeppelinConfiguration configuration;
@@ -148,20 +135,13 @@ public final class Forecast {
     return named;
   }
 
-  /** False if the paragraphs of the setting neither read nor change the files of their machine. */
-  static boolean usesFiles(InterpreterSetting setting) {
-    return !WITHOUT_FILES.contains(setting.getGroup());
-  }
-
-  /** The groups with which a paragraph in this group may share files, and their settings' names. */
+  /** The groups with which a paragraph in this group may share files, and their scopes. */
   public Map<String, String> neighbours(Note note, String user, ManagedInterpreterGroup group) {
     String isolated = group.getInterpreterSetting().getName() + "-isolated-" + note.getId() + "-";
     String id = group.getId();
     try {
-      Map<String, String> groups =
-          groups(note, user, id.startsWith(isolated) ? id.substring(isolated.length()) : "");
-      // Not for a client session, or an interpreter without files.
-      return groups.containsKey(id) ? groups : Map.of();
+      return groups(note, user, id.startsWith(isolated) ? id.substring(isolated.length()) : "");
+
     } catch (RuntimeException e) {
       // A paragraph that is removed meanwhile must not fail the run of another one.
       LOGGER.info("Interpreters of a note not read note={}: {}", note.getId(), e.toString());
@@ -174,8 +154,10 @@ public final class Forecast {
     Map<String, String> groups = new LinkedHashMap<>();
     for (String id : named(note, new HashSet<>()).keySet()) {
       InterpreterSetting setting = settings.get(id);
-      if (setting != null && usesFiles(setting)) {
-        groups.put(groupId(setting, user, note.getId(), startTime), setting.getName());
+      if (setting != null && SettingScopes.usesFiles(setting)) {
+        groups.put(
+            groupId(setting, user, note.getId(), startTime),
+            SettingScopes.name(setting, user, note.getId()));
       }
     }
     return groups;
@@ -228,8 +210,12 @@ public final class Forecast {
       return Optional.empty();
     }
     GroupRequest request =
-        next.request(setting, groupId(setting, user, use.noteId, use.startTime), user, use.noteId)
-            .beside(use.neighbours);
+        next.request(
+            setting,
+            groupId(setting, user, use.noteId, use.startTime),
+            user,
+            use.noteId,
+            use.neighbours);
     WarmRules rules = new WarmRules(setting.getGroup(), request.properties());
     boolean ownSession = ownProcess || option.perUserScoped() || configuration.isAnonymousAllowed();
     if (!rules.allows(launcher(setting), System.getenv(), ownSession)) {

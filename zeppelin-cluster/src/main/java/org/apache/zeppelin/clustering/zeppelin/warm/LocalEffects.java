@@ -2,12 +2,17 @@
 package org.apache.zeppelin.clustering.zeppelin.warm;
 
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.Homes;
+import org.apache.zeppelin.clustering.interpreters.HomeHints;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.Scopes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingScopes;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
@@ -31,32 +36,43 @@ public final class LocalEffects {
     if (usesFiles(paragraph, interpreter)) {
       String code = Objects.toString(paragraph.getText(), "");
       cluster.surroundings().mayChange(user(paragraph), paragraph.getNote().getId(), code);
-      if (!paragraph.getNote().isRemoved()) {
-        cluster.homes().runsIn(interpreter.getInterpreterGroup().getId());
-      }
     }
   }
 
-  /** Adds a hint to an error if a file that it misses may be on another machine. */
-  public void explain(
+  /**
+   * Returns the hint for an error whose file may be on another machine. For other results, returns
+   * once that the process is away from its home.
+   */
+  public Optional<String> explain(
       Paragraph paragraph, RemoteInterpreter interpreter, InterpreterResult result) {
-    if (result.code() == InterpreterResult.Code.ERROR
-        && usesFiles(paragraph, interpreter)
-        && !paragraph.isAborted()
+    if (!usesFiles(paragraph, interpreter) || paragraph.isAborted()) {
+      return Optional.empty();
+    }
+    ManagedInterpreterGroup group = interpreter.getInterpreterGroup();
+    Note note = paragraph.getNote();
+    String user = user(paragraph);
+    Supplier<Scopes> scopes =
+        () ->
+            SettingScopes.of(
+                group.getInterpreterSetting(),
+                group.getId(),
+                user,
+                note.getId(),
+                forecast.neighbours(note, user, group));
+    Optional<String> notice = cluster.hints().takeNotice(group.getId(), user, note.getId(), scopes);
+    return mayLackFile(result) ? cluster.hints().hint(group.getId(), scopes.get()) : notice;
+  }
+
+  private static boolean mayLackFile(InterpreterResult result) {
+    return result.code() == InterpreterResult.Code.ERROR
         && result.message().stream()
             .filter(part -> part.getType() != InterpreterResult.Type.IMG)
-            .anyMatch(part -> Homes.mayLackFile(Objects.toString(part.getData(), "")))) {
-      ManagedInterpreterGroup group = interpreter.getInterpreterGroup();
-      cluster
-          .homes()
-          .hint(group.getId(), forecast.neighbours(paragraph.getNote(), user(paragraph), group))
-          .ifPresent(hint -> result.add(InterpreterResult.Type.TEXT, hint));
-    }
+            .anyMatch(part -> HomeHints.mayLackFile(Objects.toString(part.getData(), "")));
   }
 
   private static boolean usesFiles(Paragraph paragraph, RemoteInterpreter interpreter) {
     return paragraph != null
-        && Forecast.usesFiles(interpreter.getInterpreterGroup().getInterpreterSetting());
+        && SettingScopes.usesFiles(interpreter.getInterpreterGroup().getInterpreterSetting());
   }
 
   private static String user(Paragraph paragraph) {

@@ -16,7 +16,6 @@ import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
-import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -78,9 +77,9 @@ final class Warmer {
     this.wishes = wishes;
     this.warmUp = warmUp;
     this.admission =
-        new Admission(settings.warm().memoryFraction(), settings.placement().cpuThreshold());
+        new Admission(settings.warm().memoryFraction(), settings.placement().warmCpuThreshold());
     this.expectedBytes = expectedBytes;
-    this.choices = settings.placement().policy().equals(Policies.TOGETHER) ? 1 : Long.MAX_VALUE;
+    this.choices = settings.placement().followsHomes() ? 1 : Long.MAX_VALUE;
     this.loadWindowMillis = settings.serverSettings().loadWindowMillis();
   }
 

@@ -317,12 +317,13 @@ public final class Warming implements MetadataListener, AutoCloseable {
         AuthenticationInfo user = ZeppelinRuns.userOfSchedule(note.get());
         String start = runs.startTime(schedule.nextMillis());
         long rest = schedule.nextMillis() - System.currentTimeMillis();
+        Map<String, String> groups = forecast.groups(note.get(), user.getUser(), start);
         forecast
             .named(note.get())
             .forEach(
                 (setting, classes) ->
                     wish(
-                        new Forecast.Use(setting, classes, user, noteId, start),
+                        new Forecast.Use(setting, classes, user, noteId, start, groups),
                         rest - LATEST_MILLIS,
                         rest));
       }

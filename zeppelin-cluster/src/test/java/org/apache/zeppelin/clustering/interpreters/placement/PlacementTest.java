@@ -31,7 +31,10 @@ public class PlacementTest {
   }
 
   private static TestPlacement settings(String policy) {
-    return new TestPlacement().with("policy", policy);
+    return new TestPlacement()
+        .with("policy", policy)
+        .with("threshold.cpu", 0.9)
+        .with("threshold.together", 0.7);
   }
 
   private static PlacementDecision decide(
@@ -143,14 +146,14 @@ public class PlacementTest {
   }
 
   @Test
-  public void togetherChoosesTheSameServerBelowTheThreshold() {
+  public void togetherChoosesTheSameServerOfAMachineBelowTheThreshold() {
     List<String> idle =
         together(
             "ann",
             List.of(
                 new TestServer("a:1").build(),
-                new TestServer("b:1").build(),
-                new TestServer("c:1").build()));
+                new TestServer("a:2").build(),
+                new TestServer("a:3").build()));
     List<Candidate> busy =
         idle.stream()
             .map(id -> new TestServer(id).cpu(1000, id.equals(idle.get(0)) ? 690 : 0).build())
@@ -339,8 +342,9 @@ public class PlacementTest {
   public void defaults() {
     PlacementSettings settings = new TestPlacement().build();
     assertEquals("together", settings.policy());
-    assertEquals(0.7, settings.togetherThreshold, 0);
-    assertEquals(0.9, settings.cpuThreshold(), 0);
+    assertEquals(1, settings.togetherThreshold, 0);
+    assertEquals(1, settings.cpuThreshold(), 0);
+    assertEquals(0.9, settings.warmCpuThreshold(), 0);
     assertEquals(0.95, settings.memoryThreshold, 0);
     assertEquals(0, settings.maxProcessesPerServer);
     assertEquals(0, settings.maxProcessesPerUser);
@@ -367,7 +371,8 @@ public class PlacementTest {
             new TestServer("b").processes(1, 0, 0).maxProcesses(1).build(),
             new TestServer("c").processes(1, 0, 1).build(),
             new TestServer("d").cpu(100, 99).build());
-    TestPlacement limits = new TestPlacement().with("user.server.max", 1);
+    TestPlacement limits =
+        new TestPlacement().with("user.server.max", 1).with("threshold.cpu", 0.9);
     assertEquals(
         Map.of("a", Shortage.MEMORY, "b", Shortage.PROCESSES, "c", Shortage.USER_PROCESSES),
         new Placement(limits.build()).decide(request, servers).shortages());
@@ -377,5 +382,29 @@ public class PlacementTest {
             .decide(request, servers)
             .shortages()
             .get("d"));
+  }
+
+  @Test
+  public void byDefaultABusyProcessorRanksServersAndRefusesNoStart() {
+    assertPlaced(
+        decide(new TestPlacement(), ANY, server("a:1", 100, 0), server("b:1", 98, 0)),
+        "b:1",
+        "a:1");
+    assertPlaced(
+        decide(new TestPlacement(), ANY, server("a:1", 101, 90).distance(0), idle("b:1")),
+        "a:1",
+        "b:1");
+  }
+
+  @Test
+  public void aStartWaitsForAHomeThatIsAboutToBeReady() {
+    TestServer home = idle("a:1").distance(0).notReady(Candidate.DOWNLOADING + "spark");
+    assertSaid(
+        decide(new TestPlacement(), ANY, home, idle("b:1")),
+        PlacementDecision.Kind.WAIT,
+        "Interpreter spark waits for its home:"
+            + " a:1 is downloading the dependencies of interpreter spark.");
+    assertPlaced(
+        decide(new TestPlacement(), ANY, home.notReady("could not download"), idle("b:1")), "b:1");
   }
 }

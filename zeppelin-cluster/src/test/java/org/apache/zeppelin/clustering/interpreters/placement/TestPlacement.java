@@ -31,7 +31,7 @@ public final class TestPlacement implements PlacementSettings.Source {
 
   @Override
   public String text(String name, String otherwise) {
-    return (String) values.getOrDefault(name, otherwise);
+    return String.valueOf(values.getOrDefault(name, otherwise));
   }
 
   @Override

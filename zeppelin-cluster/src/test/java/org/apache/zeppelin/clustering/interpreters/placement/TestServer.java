@@ -18,7 +18,7 @@ final class TestServer {
   private final ServerLoad heard = new ServerLoad().setLoad(load);
   private int processes;
   private int ofUser;
-  private int distance;
+  private int distance = Candidate.WITHOUT_FILES;
   private String notReady = "";
 
   TestServer(String id) {

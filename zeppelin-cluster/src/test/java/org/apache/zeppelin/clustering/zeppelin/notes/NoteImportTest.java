@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -43,6 +44,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
@@ -178,6 +180,7 @@ public class NoteImportTest {
   @Before
   public void up() throws IOException {
     when(metadata.local()).thenAnswer(call -> state);
+    when(metadata.latest()).thenAnswer(call -> state);
     when(metadata.get(anyString()))
         .thenAnswer(call -> CompletableFuture.completedFuture(state.get(call.getArgument(0))));
     when(metadata.list(anyString()))
@@ -243,6 +246,26 @@ public class NoteImportTest {
     steps.add(note.getId());
     commit(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
     return null;
+  }
+
+  @Test
+  public void aServerWithRealNotesBecomesTheirHome() {
+    assertTrue(imports.attempt());
+    assertEquals(List.of("a"), HomeEntries.ofBroughtNotes(state));
+  }
+
+  @Test
+  public void examplesFoundNoHome() {
+    notes.replaceAll((id, note) -> new NoteInfo(id, "/Spark Tutorial/" + id));
+    assertTrue(imports.attempt());
+    assertEquals(List.of(), state.list(Keys.HOME_PREFIX));
+  }
+
+  @Test
+  public void restoredNotesFoundNoHome() {
+    put(Keys.RESTORED, EntryValue.lock(new LockEntry("1", "")));
+    assertTrue(imports.attempt());
+    assertEquals(List.of(), state.list(Keys.HOME_PREFIX));
   }
 
   /** Another server makes a note public if it lists the note before its permissions. */

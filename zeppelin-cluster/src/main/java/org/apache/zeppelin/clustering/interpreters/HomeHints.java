@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+
+/** Tells users that their files may be on another machine. Thread-safe; does not block. */
+public final class HomeHints {
+
+  private static final int MOST_NAMED = 3;
+  private static final int REMEMBERED = 10_000;
+  private static final String HINT = "This paragraph ran on machine ";
+  private static final String REMEDY =
+      ". Local files and installed packages stay on their machine. If a file is missing, keep it in"
+          + " a folder that all machines share, or in HDFS or S3. Ask your administrator for this"
+          + " folder, or to install a package on all machines.";
+
+  /** A shell's exit code counts, because a command can fail without a text, or in any language. */
+  private static final Pattern MISSING =
+      Pattern.compile(
+          "no ?such ?(file|table)|not[ _]?found(?!: (value|type) )|(not|n't) exist|ENOENT"
+              + "|(not|n't|unable to|failed to) (be )?(open|find|be found|load|locate|access)"
+              + "|no (module|package|file)|ImportError|NoClassDef|ExitValue: ",
+          Pattern.CASE_INSENSITIVE);
+
+  private final Metadata metadata;
+  private final Homes homes;
+
+  /** Process, user and text of each notice. */
+  private final Set<List<Object>> told = remembered();
+
+  /** Process, user and note for which no further notice is due. */
+  private final Set<List<Object>> settled = remembered();
+
+  HomeHints(Metadata metadata, Homes homes) {
+    this.metadata = metadata;
+    this.homes = homes;
+  }
+
+  private static Set<List<Object>> remembered() {
+    return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
+  }
+
+  /** True if a missing file or package can be the cause of this error. */
+  public static boolean mayLackFile(String error) {
+    return MISSING.matcher(error).find();
+  }
+
+  /**
+   * The text for a process that runs away from its home. Each user gets it once, and once more when
+   * the home is back.
+   *
+   * @param scopes called only for the first run of a note in a process at home
+   */
+  public Optional<String> takeNotice(
+      String group, String user, String noteId, Supplier<Scopes> scopes) {
+    Entry own = launched(metadata.local(), group).orElse(null);
+    if (own == null) {
+      return Optional.empty();
+    }
+    List<Object> use = List.of(ProcessCommands.ref(own), user, noteId);
+    Optional<String> text = settled.contains(use) ? Optional.empty() : away(own, scopes.get());
+    if (text.isEmpty()) {
+      settled.add(use);
+    }
+    return text.filter(each -> told.add(List.of(ProcessCommands.ref(own), user, each)));
+  }
+
+  /** The text for a paragraph that lacks a file in the group; empty if all is on one machine. */
+  public Optional<String> hint(String group, Scopes scopes) {
+    MetadataView view = metadata.local();
+    return launched(view, group)
+        .flatMap(own -> away(own, scopes).or(() -> apart(view, machine(own), scopes)));
+  }
+
+  private Optional<String> away(Entry own, Scopes scopes) {
+    ProcessEntry process = own.getValue().getProcess();
+    return homes
+        .otherThan(process.getLauncher(), scopes)
+        .map(
+            home ->
+                HINT
+                    + machine(own)
+                    + ", but the home of interpreter "
+                    + process.getSettingName()
+                    + " is "
+                    + home
+                    + advice(home, scopes)
+                    + REMEDY);
+  }
+
+  private String advice(String home, Scopes scopes) {
+    if (!homes.isOnline(home)) {
+      return ", which is not available now";
+    }
+    return scopes.isolatedRun
+        ? ". The next run starts there, if that machine has room"
+        : ". Restart the interpreter in this note to return it there, if that machine has room";
+  }
+
+  private static Optional<String> apart(MetadataView view, String machine, Scopes scopes) {
+    String others =
+        scopes.neighbours.keySet().stream()
+            .flatMap(neighbour -> launched(view, neighbour).stream())
+            .filter(
+                other -> !WarmProcesses.isUnused(view, other) && !machine(other).equals(machine))
+            .limit(MOST_NAMED)
+            .map(
+                other ->
+                    other.getValue().getProcess().getSettingName() + " runs on " + machine(other))
+            .collect(Collectors.joining(", and "));
+    if (!others.isEmpty()) {
+      return Optional.of(HINT + machine + ", but interpreter " + others + REMEDY);
+    }
+    // Only the first machine of each entry, so that the hint ends when the process returns there.
+    return Homes.entries(view, scopes)
+        .flatMap(machines -> machines.stream().limit(1))
+        .filter(other -> !other.equals(machine))
+        .distinct()
+        .limit(MOST_NAMED)
+        .reduce((first, next) -> first + ", " + next)
+        .map(usual -> HINT + machine + ", but earlier paragraphs ran on " + usual + REMEDY);
+  }
+
+  static boolean isHint(String text) {
+    return text.startsWith(HINT) && text.contains(REMEDY);
+  }
+
+  /** Empty unless the group has a process on the machine of a server. */
+  private static Optional<Entry> launched(MetadataView view, String group) {
+    return view.get(Keys.process(group))
+        .filter(entry -> entry.getValue().getProcess().isSetLauncher());
+  }
+
+  private static String machine(Entry process) {
+    return ProcessLife.machineOf(process.getValue().getProcess());
+  }
+}

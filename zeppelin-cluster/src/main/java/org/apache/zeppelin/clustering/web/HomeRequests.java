@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
+import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Shows and changes homes for administrators: {@code /api/cluster/homes}. Thread-safe. */
+public final class HomeRequests {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(HomeRequests.class);
+  private static final String PATH = "homes";
+  private static final String STAY = ". Running processes stay until they are restarted";
+
+  private final Metadata metadata;
+  private final Supplier<List<String>> members;
+  private final boolean binding;
+
+  /**
+   * @param members returns the ids of all servers
+   * @param binding false if the placement policy ignores homes
+   */
+  public HomeRequests(Metadata metadata, Supplier<List<String>> members, boolean binding) {
+    this.metadata = metadata;
+    this.members = members;
+    this.binding = binding;
+  }
+
+  static boolean concerns(String path) {
+    return path.equals(PATH) || path.equals(PATH + "/release");
+  }
+
+  /**
+   * Blocks.
+   *
+   * @throws IllegalArgumentException if the body is invalid, with a message for the user
+   */
+  Outcome answer(String method, String path, byte[] content, String who) {
+    switch (method + " " + path) {
+      case "GET homes":
+        return Outcome.done(
+            binding ? "" : "Homes have no effect with this " + PlacementSettings.POLICY, list());
+      case "POST homes":
+        return set(new JsonBody(content), who);
+      case "POST homes/release":
+        String name = new JsonBody(content).text("name", "");
+        return HomeEntries.machines(metadata.latest(), name).isEmpty()
+            ? Outcome.missing(
+                "There is no home '" + name + "': 'zeppelin-cluster homes' lists them")
+            : release(name::equals, who);
+      case "DELETE homes":
+        return release(any -> true, who);
+      default:
+        return Outcome.missing("Not found: " + method + " /cluster/" + path);
+    }
+  }
+
+  /** Leaves out the machines that were removed from the cluster, as the placement does. */
+  private List<Map<String, String>> list() {
+    MetadataView view = metadata.latest();
+    Set<String> machines = machines();
+    List<Map<String, String>> homes = new ArrayList<>();
+    for (String name : new TreeSet<>(view.versions(Keys.HOME_PREFIX).keySet())) {
+      HomeEntries.machines(view, name).stream()
+          .filter(machines::contains)
+          .findFirst()
+          .ifPresent(
+              home ->
+                  homes.add(
+                      Map.of(
+                          "name", name, "machine", home, "of", HomeEntries.describe(view, name))));
+    }
+    return homes;
+  }
+
+  private Outcome set(JsonBody body, String who) {
+    String given = body.text("machine", "");
+    String machine = members.get().contains(given) ? Membership.host(given) : given;
+    if (!machines().contains(machine)) {
+      throw new IllegalArgumentException(
+          "The cluster has no machine '"
+              + given
+              + "'. Use one of "
+              + String.join(", ", machines()));
+    }
+    String name = new HomeEntries(metadata).set(body.text("name", ""), machine);
+    LOGGER.info("Home changed by=\"{}\" name={} machine={}", who, Words.printable(name), machine);
+    return Outcome.done(
+        "The home of " + HomeEntries.describe(metadata.local(), name) + " is " + machine + STAY,
+        null);
+  }
+
+  private Outcome release(Predicate<String> named, String who) {
+    int released = new HomeEntries(metadata).release(named);
+    LOGGER.info("Homes released by=\"{}\" homes={}", who, released);
+    return Outcome.done(
+        "Released " + Words.count(released, "home") + STAY, Map.of("released", released));
+  }
+
+  /** Says why added machines get little work. Does not block. */
+  Optional<Statement> held(MetadataView view) {
+    Set<String> machines = machines();
+    List<String> homes = new ArrayList<>(HomeEntries.ofBroughtNotes(view));
+    homes.retainAll(machines);
+    if (!binding || homes.isEmpty() || machines.size() == 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Statement.of(
+            Statement.Level.INFO,
+            "Work from before the cluster is held on " + Words.names(homes, "and") + ".",
+            "Its notes may need files and packages that other machines lack. The shared"
+                + " interpreters and those of its users start there.",
+            "To see or change the homes, run: zeppelin-cluster homes",
+            "To spread the work, give all machines the same folders and packages. Then run:"
+                + " zeppelin-cluster homes --release-all"));
+  }
+
+  private Set<String> machines() {
+    return members.get().stream()
+        .map(Membership::host)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.util.Map;
+import java.util.Set;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.Scopes;
+import org.apache.zeppelin.interpreter.InterpreterOption;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
+
+/** Derives the {@link Scopes} of a process from the binding mode of its interpreter. */
+@TouchesZeppelin("know whose files a process needs")
+public final class SettingScopes {
+
+  /** Interpreter groups that only display text, or send it to a service. */
+  private static final Set<String> WITHOUT_FILES =
+      Set.of(
+          "angular",
+          "bigquery",
+          "cassandra",
+          "elasticsearch",
+          "influxdb",
+          "jdbc",
+          "livy",
+          "md",
+          "neo4j",
+          "sparql");
+
+  private SettingScopes() {}
+
+  /** False if the paragraphs of the setting neither read nor change the files of their machine. */
+  public static boolean usesFiles(InterpreterSetting setting) {
+    return !WITHOUT_FILES.contains(setting.getGroup());
+  }
+
+  /** The scope of an interactive run. */
+  public static String name(InterpreterSetting setting, String user, String noteId) {
+    InterpreterOption option = setting.getOption();
+    return Scopes.name(option.perUserIsolated(), user, option.perNoteIsolated(), noteId);
+  }
+
+  /**
+   * @param noteId empty if no paragraph runs, as for a completion
+   * @param neighbours the scope of each group that the note uses, by its id
+   */
+  public static Scopes of(
+      InterpreterSetting setting,
+      String group,
+      String user,
+      String noteId,
+      Map<String, String> neighbours) {
+    boolean isolatedRun = group.startsWith(setting.getName() + "-isolated-");
+    boolean endsWithNote =
+        !isolatedRun
+            && setting.getOption().perNoteIsolated()
+            && group.startsWith(setting.getId() + "-");
+    String note =
+        noteId.isEmpty() && endsWithNote ? group.substring(group.lastIndexOf('-') + 1) : noteId;
+    return new Scopes(
+        name(setting, user, note),
+        user,
+        note,
+        isolatedRun,
+        usesFiles(setting) && !setting.getOption().isExistingProcess(),
+        InterpreterProcessProvider.labels(setting.getJavaProperties()),
+        neighbours);
+  }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.junit.Before;
+import org.junit.Test;
+
+/** What administrators see of homes, and which changes are refused. */
+public class HomeRequestsTest {
+
+  private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+  private final HomeRequests homes = new HomeRequests(metadata, () -> List.of("a:1", "b:1"), true);
+
+  @Before
+  public void bring() {
+    metadata.addNote("N", "/Sales");
+    new HomeEntries(metadata).bring("a:1", List.of("N"), List.of("ann"));
+  }
+
+  private Outcome post(String path, String name, String machine) {
+    String body = new Gson().toJson(Map.of("name", name, "machine", machine));
+    return homes.answer("POST", path, body.getBytes(StandardCharsets.UTF_8), "dan");
+  }
+
+  private List<?> list() {
+    return (List<?>) homes.answer("GET", "homes", new byte[0], "dan").body;
+  }
+
+  @Test
+  public void aChangeAffectsOnlyTheHomeThatItNames() {
+    List<?> before = list();
+    post("homes", "N", "b:1");
+    assertTrue(list().contains(Map.of("name", "note/N", "machine", "b", "of", "note /Sales")));
+    post("homes/release", "note/N", "");
+    assertEquals(before, list());
+  }
+
+  @Test
+  public void badInputChangesNothing() {
+    List<?> before = list();
+    assertThrows(IllegalArgumentException.class, () -> post("homes", "ann", "c"));
+    for (String name : List.of("", "/Sales", "note/X", "brought/b", "x".repeat(2_000))) {
+      assertThrows(IllegalArgumentException.class, () -> post("homes", name, "b"));
+      assertEquals(404, post("homes/release", name, "").status);
+    }
+    assertEquals(before, list());
+  }
+
+  @Test
+  public void heldWorkIsShownUntilItIsReleased() {
+    assertEquals(
+        "Work from before the cluster is held on a.",
+        homes.held(metadata.local()).orElseThrow().title);
+    homes.answer("DELETE", "homes", new byte[0], "dan");
+    assertEquals(Optional.empty(), homes.held(metadata.local()));
+    assertEquals(List.of(), list());
+  }
+}
