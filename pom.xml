@@ -69,7 +69,8 @@
     <plugin.shade>3.6.0</plugin.shade>
     <plugin.site>3.21.0</plugin.site>
     <plugin.spotless>2.43.0</plugin.spotless>
-    <google-java-format.version>1.22.0</google-java-format.version>
+    <!-- Must run on JDK 17, 21 and 25. -->
+    <google-java-format.version>1.28.0</google-java-format.version>
     <!-- Number of test JVMs at the same time, for a machine with two cores. Tests mostly wait. If
          three JVMs start real servers, a server can lose its lease briefly, and a test fails. -->
     <test.forks>3</test.forks>
@@ -92,6 +93,47 @@
   </properties>
 
   <profiles>
+    <profile>
+      <!-- Each JDK adds kinds of warnings. They must not fail the build of a user. -->
+      <id>no-warnings</id>
+      <activation>
+        <jdk>17</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
+      <id>tests-need-linux</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>linux</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireOS>
+                      <name>linux</name>
+                      <message>The tests need Linux, but this is ${os.name}. Use a virtual machine or a container, or build only the archive: mvn -DskipTests package</message>
+                    </requireOS>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>full</id>
       <properties>
@@ -206,7 +248,6 @@
             <compilerArgs>
               <!-- Zeppelin's jars refer to missing annotations (classfile) and jars (path). -->
               <arg>-Xlint:all,-processing,-classfile,-path,-serial</arg>
-              <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -42,6 +42,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <failOnWarning>false</failOnWarning>
           <compilerArgs combine.self="override">
             <!-- Disables the warnings that the generated code causes. -->
             <arg>-Xlint:all,-processing,-classfile,-path,-serial,-rawtypes,-unchecked,-cast,-try,-fallthrough,-static</arg>

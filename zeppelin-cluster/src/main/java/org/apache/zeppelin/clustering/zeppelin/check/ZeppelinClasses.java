@@ -62,7 +62,11 @@ final class ZeppelinClasses {
       if (declares(next, member)) {
         return true;
       }
-      TypeDefinition parent = next.getSuperClass();
+      // From JDK 18 on, a compiled call of a method of Object can name an interface.
+      TypeDefinition parent =
+          next.isInterface()
+              ? TypeDescription.ForLoadedType.of(Object.class)
+              : next.getSuperClass();
       if (parent != null && seen.add(parent.getTypeName())) {
         open.add(parent.asErasure());
       }

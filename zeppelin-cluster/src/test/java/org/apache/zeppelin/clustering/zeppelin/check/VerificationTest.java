@@ -174,4 +174,12 @@ public class VerificationTest {
     assertTrue(said, said.contains("0.10.9"));
     assertTrue(said, said.contains(SETTINGS + ".getByName(String)"));
   }
+
+  @Test
+  public void anInterfaceHasTheMethodsOfObject() {
+    String type = "org.apache.zeppelin.service.ServiceCallback";
+    assertTrue(
+        new ZeppelinClasses(zeppelin())
+            .has(ZeppelinMember.method(type, "getClass", "()Ljava/lang/Class;")));
+  }
 }
