@@ -91,6 +91,7 @@ USAGE
 
 # shellcheck source=dev/common.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
+require_linux
 # shellcheck source=dev/machine/servers.sh
 source "$root/dev/machine/servers.sh"
 

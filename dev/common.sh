@@ -15,6 +15,11 @@ fail() {
   exit 1
 }
 
+require_linux() {
+  [[ $(uname -s) == Linux ]] ||
+    fail "the servers need Linux, but this is $(uname -s): use a virtual machine or a container"
+}
+
 # Sets module to the jar in the unpacked archive, or else to the build of this repository. Sets it to
 # an empty text if there is neither.
 find_module() {

@@ -17,7 +17,10 @@ Ctrl-C.
   --spark          then start a Spark driver, and kill the server that manages it during a query;
                    the query continues
   --check          stop the servers at the end; exit with an error if a result is wrong
-  --zeppelin DIR   use this unpacked binary release of Zeppelin
+  --zeppelin VERSION|DIR
+                   use a binary release of Zeppelin, which has the web interface for notes: download
+                   the official one, such as 0.12.1 (see dev/download-zeppelin.sh --help), or take
+                   the one that is unpacked in DIR
   --dir DIR        folder for the files of the servers (default: target/demo); files of an earlier
                    demo are deleted
   --port P         port of the first server (default: 18080)
@@ -51,6 +54,13 @@ while (($#)); do
   shift
 done
 
+require_linux
+if [[ -n $zeppelin && ! -d $zeppelin ]]; then
+  [[ $zeppelin == [0-9]*.* ]] ||
+    fail "--zeppelin $zeppelin: there is no such folder: give one, or a version such as 0.12.1"
+  zeppelin=$("$root/dev/download-zeppelin.sh" "$zeppelin")
+fi
+
 java=java
 [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
 
@@ -75,11 +85,22 @@ if $check; then
   exit 0
 fi
 "${demo[@]}" || say 'Some results are wrong: see above.'
-printf '\n%s\n' 'The servers run until Ctrl-C (or dev/cluster.sh down with the same --dir):'
-for n in 1 2 3; do
-  printf '  http://localhost:%d\n' $((port + n - 1))
-done
-printf '\n%s\n' "The page \"Cluster\": http://localhost:$port/api/cluster/console/"
+notes="http://localhost:$port (also on the ports $((port + 1)) and $((port + 2)))"
+[[ -n $zeppelin ]] || notes='need a release of Zeppelin: dev/demo.sh --zeppelin 0.12.1'
+printf -v script %q "$root/dev/cluster.sh"
+printf -v folder %q "$(cd -- "$dir" && pwd)"
+cat <<NEXT
+
+Open in a browser:
+  the page "Cluster"  http://localhost:$port/api/cluster/console/
+  notes               $notes
+
+In another terminal, kill a server, watch the others take over, and start it again:
+  $script kill 2 --dir $folder
+  $script start 2 --dir $folder
+
+Ctrl-C stops all servers.
+NEXT
 # Wait until all servers have ended.
 while true; do
   states=$("$root/dev/cluster.sh" status --dir "$dir")

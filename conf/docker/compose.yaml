@@ -8,7 +8,7 @@
 name: zeppelin-cluster
 
 x-server: &server
-  image: zeppelin-cluster
+  # No "image": builds that run in parallel must not write the same tag. They share their layers.
   build:
     context: ../..
     dockerfile: conf/docker/Dockerfile
