@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads how much CPU time and memory processes of this machine use, each with its descendants, such
- * as the Python process of an interpreter. Memory includes swap, but no mapped files, which the
- * kernel can free.
+ * as the Python process of an interpreter. Memory includes swap and {@link TmpfsFiles}, but no
+ * other files, which the kernel can free. Shared pages count once. Thread-safe.
  */
 public final class ProcessMeter {
 
@@ -34,6 +35,9 @@ public final class ProcessMeter {
   /** The flag of a process that was forked and has not executed another program. */
   private static final long FORKED = 0x40;
 
+  /** Less shared memory is not worth the slower file. Each JVM maps a small file in /tmp. */
+  private static final long SHARED_MIN_BYTES = 1 << 20;
+
   /** CPU time since the start and present memory. Immutable. */
   public static final class Use {
     final long cpuNanos;
@@ -45,16 +49,13 @@ public final class ProcessMeter {
       this.cpuNanos = cpuNanos;
       this.memoryBytes = memoryBytes;
     }
-
-    private Use plus(Use other) {
-      return new Use(cpuNanos + other.cpuNanos, memoryBytes + other.memoryBytes);
-    }
   }
 
-  private ProcessMeter() {}
+  private final Map<Long, TmpfsFiles> files = new HashMap<>();
 
   /** Returns the use of each process that runs. */
-  public static Map<Long, Use> read(Collection<Long> pids) {
+  public synchronized Map<Long, Use> read(Collection<Long> pids) {
+    files.keySet().retainAll(pids);
     if (pids.isEmpty()) {
       return Map.of();
     }
@@ -75,11 +76,19 @@ public final class ProcessMeter {
           }
         });
     Map<Long, Use> uses = new HashMap<>();
-    stats.forEach(
-        (pid, stat) ->
-            cpuNanos(pid, stat)
-                .map(cpu -> new Use(cpu, memory(pid, sharing.contains(pid), isForked(stat))))
-                .ifPresent(use -> uses.merge(root(pid, pids, parents), use, Use::plus)));
+    stats.keySet().stream()
+        .collect(Collectors.groupingBy(pid -> root(pid, pids, parents)))
+        .forEach(
+            (root, family) ->
+                family.stream()
+                    .flatMap(pid -> cpuNanos(pid, stats.get(pid)).stream())
+                    .reduce(Long::sum)
+                    .ifPresent(
+                        cpu -> {
+                          long written =
+                              files.computeIfAbsent(root, any -> new TmpfsFiles()).bytes(family);
+                          uses.put(root, new Use(cpu, memory(family, sharing, stats) + written));
+                        }));
     return uses;
   }
 
@@ -104,16 +113,32 @@ public final class ProcessMeter {
         .map(own -> own.toNanos() + ticks * TICK_NANOS);
   }
 
-  /** Forked workers share pages with their parent. Only the slower file counts them once. */
-  private static long memory(long pid, boolean shares, boolean forked) {
-    List<String> shared = shares ? lines(pid, "smaps_rollup") : List.of();
-    if (!shared.isEmpty()) {
-      return bytes(shared, "Pss:") - bytes(shared, "Pss_File:") + bytes(shared, "SwapPss:");
+  /**
+   * Workers share pages through a fork or through shared memory. Only the slower file counts them
+   * once.
+   *
+   * @param forks the forked processes and their parents
+   */
+  private static long memory(List<Long> family, Set<Long> forks, Map<Long, String> stats) {
+    long sum = 0;
+    long largestShared = 0;
+    for (long pid : family) {
+      List<String> status = lines(pid, "status");
+      long shared = bytes(status, "RssShmem:");
+      List<String> parts =
+          forks.contains(pid) || shared >= SHARED_MIN_BYTES
+              ? lines(pid, "smaps_rollup")
+              : List.of();
+      if (!parts.isEmpty()) {
+        sum += bytes(parts, "Pss:") - bytes(parts, "Pss_File:") + bytes(parts, "SwapPss:");
+      } else if (!isForked(stats.get(pid))) {
+        // That file is not readable for a process of another user. Too high a sum could end it.
+        sum +=
+            bytes(status, "VmRSS:") - bytes(status, "RssFile:") - shared + bytes(status, "VmSwap:");
+        largestShared = Math.max(largestShared, shared);
+      }
     }
-    // That file is not readable for a process of another user. Too high a sum could end the
-    // process.
-    List<String> status = forked ? List.of() : lines(pid, "status");
-    return bytes(status, "VmRSS:") - bytes(status, "RssFile:") + bytes(status, "VmSwap:");
+    return sum + largestShared;
   }
 
   private static boolean isForked(String stat) {
@@ -133,7 +158,7 @@ public final class ProcessMeter {
         .sum();
   }
 
-  private static List<String> lines(long pid, String file) {
+  static List<String> lines(long pid, String file) {
     try {
       return Files.readAllLines(
           Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1);

@@ -17,6 +17,7 @@ public final class AvailableMemory {
   private static final long BYTES_PER_KB = 1024;
 
   private final Path memInfo;
+  private final Path swappiness;
 
   /** The control group of this process, and those above it. */
   private final List<Path> groups;
@@ -26,6 +27,7 @@ public final class AvailableMemory {
    */
   public AvailableMemory(Path root) {
     this.memInfo = root.resolve("proc/meminfo");
+    this.swappiness = root.resolve("proc/sys/vm/swappiness");
     this.groups = List.copyOf(ControlGroups.of(root, "memory").values());
   }
 
@@ -44,9 +46,15 @@ public final class AvailableMemory {
    * @return empty if the operating system does not report it
    */
   Optional<Long> bytes(long totalBytes) {
+    return bytes(totalBytes, 0, 0);
+  }
+
+  /** Adds the swap that is usable when the machine is full, and when a group is at its limit. */
+  private Optional<Long> bytes(long totalBytes, long machineSwap, long groupSwap) {
     long machineTotal =
         number(memInfo, "MemTotal:").map(kb -> kb * BYTES_PER_KB).orElse(Long.MAX_VALUE);
-    Optional<Long> machine = number(memInfo, "MemAvailable:").map(kb -> kb * BYTES_PER_KB);
+    Optional<Long> machine =
+        number(memInfo, "MemAvailable:").map(kb -> kb * BYTES_PER_KB + machineSwap);
     if (capacity(totalBytes) >= machineTotal) {
       return machine;
     }
@@ -57,6 +65,7 @@ public final class AvailableMemory {
     return Stream.concat(own, limited)
         .flatMap(Optional::stream)
         .min(Long::compare)
+        .map(bytes -> bytes + groupSwap)
         .map(bytes -> Math.min(bytes, machine.orElse(bytes)));
   }
 
@@ -67,7 +76,17 @@ public final class AvailableMemory {
         free == 0
             ? 0
             : groups.stream().flatMap(group -> swapLeft(group).stream()).reduce(free, Math::min);
-    return bytes(totalBytes).map(bytes -> bytes + Math.max(0, swap));
+    return swap <= 0 ? bytes(totalBytes) : bytes(totalBytes, swap, swapsAtLimit() ? swap : 0);
+  }
+
+  /** A group of version 2 has the swappiness of the machine. */
+  private boolean swapsAtLimit() {
+    return groups.stream()
+        .findFirst()
+        .flatMap(group -> number(group.resolve("memory.swappiness"), 0))
+        .or(() -> number(swappiness, 0))
+        .map(value -> value > 0)
+        .orElse(true);
   }
 
   private static Optional<Long> swapLeft(Path group) {
@@ -86,9 +105,11 @@ public final class AvailableMemory {
                 sum - limit.get() - number(group.resolve("memory.stat"), "total_swap").orElse(0L));
   }
 
+  /** Above memory.high, the kernel nearly stops all processes of the group, also the server. */
   private static Optional<Long> limit(Path group) {
-    return number(group.resolve("memory.max"), 0)
-        .or(() -> number(group.resolve("memory.limit_in_bytes"), 0));
+    return Stream.of("memory.max", "memory.high", "memory.limit_in_bytes")
+        .flatMap(file -> number(group.resolve(file), 0).stream())
+        .min(Long::compare);
   }
 
   private static Optional<Long> left(Path group, long limit) {

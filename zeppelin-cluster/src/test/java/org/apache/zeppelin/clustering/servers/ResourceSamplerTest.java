@@ -190,4 +190,24 @@ public class ResourceSamplerTest {
     file("sys/fs/cgroup/memory.swap.max", "0\n");
     assertEquals(Optional.of(100_000L), memory.withSwap(500_000));
   }
+
+  @Test
+  public void theLimitAtWhichTheKernelThrottlesCounts() throws IOException {
+    process("0::/system.slice/zeppelin.service\n", V2);
+    file(SERVICE + "memory.high", "400000\n");
+    file(SERVICE + "memory.current", "300000\n");
+    for (String max : List.of("max\n", "500000\n")) {
+      file(SERVICE + "memory.max", max);
+      assertEquals(List.of(300_000L, 400_000L), memoryOf(sampler(1, 1_024_000).get()));
+    }
+  }
+
+  @Test
+  public void withoutSwappinessOnlyTheMachineSwaps() throws IOException {
+    AvailableMemory memory = memory(MEMINFO + "SwapFree: 100 kB\n", "100000\n", "");
+    file("proc/sys/vm/swappiness", "0\n");
+    assertEquals(Optional.of(400_000L), memory.withSwap(500_000));
+    assertEquals(Optional.of(700 * 1024L), memory.withSwap(1_000_000));
+    assertEquals(Optional.of(700 * 1024L), memory.withSwap(1_024_000));
+  }
 }

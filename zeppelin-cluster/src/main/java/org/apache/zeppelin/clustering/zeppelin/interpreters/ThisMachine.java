@@ -33,6 +33,7 @@ public final class ThisMachine implements LocalMachine {
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final AvailableMemory memory = new AvailableMemory(Path.of("/"));
+  private final ProcessMeter meter = new ProcessMeter();
   private final Machine addresses;
   private final Function<String, Map<String, String>> properties;
 
@@ -62,7 +63,7 @@ public final class ThisMachine implements LocalMachine {
 
   @Override
   public Map<Long, ProcessMeter.Use> measure(Collection<Long> pids) {
-    return ProcessMeter.read(pids);
+    return meter.read(pids);
   }
 
   @Override
