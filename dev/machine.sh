@@ -31,6 +31,9 @@ the absolute path of a folder for its state. For Zeppelin servers, use 'dev/clus
   fsync DIR MILLIS|hang     delay each fsync and fdatasync, until 0 or the next boot; needs gcc
   memory DIR MIB|unlimited  limit the memory of the commands that were started after the first
                             call of "memory"; needs cgroup v1
+  systemd DIR UNITS         start systemd 250 or newer, with only the units in this folder of the
+                            machine; its log is /tmp/systemd.log there. Needs a mounted cgroup v2
+  systemctl DIR ARGUMENT... control that systemd
   remove DIR                power off, and delete the state
 USAGE
 }
@@ -272,6 +275,30 @@ limit_memory() {
       "$(($(<"$dir/cgroup/memory.usage_in_bytes") >> 20)) MiB: give more, or stop processes first"
 }
 
+start_systemd() {
+  local mounted deadline=$((SECONDS + 20))
+  require_on
+  mounted=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET) ||
+    fail "cannot start systemd, because no cgroup v2 is mounted: use another host"
+  # It sees only this new group, below that of the caller.
+  [[ -d $dir/units ]] ||
+    ln -sfn -- "$(mktemp -d "$mounted$(sed -n 's/^0:://p' /proc/self/cgroup)/machine-XXXXXX")" "$dir/units"
+  chmod 755 "$dir/units"
+  printf '%d\n' $$ >"$dir/units/cgroup.procs"
+  (run_as_root unshare --mount --cgroup --pid setsid --fork \
+    bash -c "$(<"$root/dev/machine/systemd.sh")" systemd "$1") </dev/null >"$dir/systemd.out" 2>&1
+  until (control_systemd is-active basic.target) &>/dev/null; do
+    ((SECONDS < deadline)) ||
+      fail "systemd does not start: $(<"$dir/systemd.out") $(run_as_root cat /tmp/systemd.log)"
+    sleep 0.1
+  done
+}
+
+control_systemd() {
+  run_as_root nsenter "--target=$(run_as_root cat /run/systemd.pid)" --mount --pid --root --wd \
+    systemctl "$@"
+}
+
 remove() {
   power_off
   # An nsenter of "run" stays in the group for a moment after its command.
@@ -281,7 +308,8 @@ remove() {
       fail "cannot remove the control group: end the processes in $dir/cgroup/cgroup.procs"
     sleep 0.05
   done
-  rm -f -- "$dir"/{init,user,cable,cgroup,faults/fsync.so}
+  [[ ! -d $dir/units ]] || find "$(readlink -- "$dir/units")" -type d -delete
+  rm -f -- "$dir"/{init,user,cable,cgroup,units,systemd.out,faults/fsync.so}
 }
 
 dir=${2:-}
@@ -301,6 +329,8 @@ case ${1:-}:$# in
   power-off:2) require_on && power_off ;;
   fsync:3) delay_fsync "$3" ;;
   memory:3) limit_memory "$3" ;;
+  systemd:3) start_systemd "$3" ;;
+  systemctl:[3-9]) control_systemd "${@:3}" ;;
   remove:2) remove ;;
   -h:1 | --help:1 | help:1) usage ;;
   *) usage >&2 && exit 2 ;;
