@@ -635,7 +635,7 @@
     <description>Time, in milliseconds, after which a disk counts as hanging if a small write in
       zeppelin.cluster.dir or in a shared directory of notes has not returned. The server then
       leaves its notes, its processes and the leadership to the others, if these are a majority with
-      working disks. At least 4000.</description>
+      working disks. A remote storage of notes that takes longer is only reported. At least 4000.</description>
   </property>
   <property>
     <name>zeppelin.cluster.load.window.ms</name>

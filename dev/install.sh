@@ -21,6 +21,10 @@ installed version. Changes no file of the release. uninstall.sh restores the fol
                      owner of the conf folder can read them
   --conf DIR         Zeppelin's conf folder (default: ZEPPELIN_HOME/conf)
   --no-verify        do not check whether the module supports this Zeppelin
+
+Zeppelin and its interpreter processes listen on random ports, which the other servers must reach.
+Behind a firewall, set both ranges, and open them between the servers:
+  --set zeppelin.server.rpc.portRange=7001:7001 --set zeppelin.interpreter.rpc.portRange=7002:7199
 USAGE
 }
 
@@ -145,6 +149,13 @@ hidden_settings() {
   done
 }
 
+# Zeppelin permits an empty value, and missing bounds.
+is_port_range() {
+  [[ ${1:-:} =~ ^([0-9]{0,5}):([0-9]{0,5})$ ]] || return 1
+  local first=$((10#${BASH_REMATCH[1]:-1024})) last=$((10#${BASH_REMATCH[2]:-65535}))
+  ((first <= last && last <= 65535))
+}
+
 check_settings() {
   local option key value
   for option in ${set_options[@]+"${set_options[@]}"}; do
@@ -160,6 +171,8 @@ check_settings() {
     [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
       fail "--set $option: '$key' is no setting of Zeppelin: its name must start with zeppelin."
     [[ $value != *[[:cntrl:]]* ]] || fail "--set $key: the value must be one line of text"
+    [[ $key != *.rpc.portRange ]] || is_port_range "$value" ||
+      fail "--set $option: a range of ports should be FIRST:LAST, such as 7002:7199"
     # Zeppelin's scripts split the JVM options at each space.
     [[ $key == zeppelin.cluster.* || $value =~ ^[A-Za-z0-9_./:,@%+=-]*$ ]] ||
       fail "--set $option: this value is possible only in $conf/zeppelin-site.xml: set it there"

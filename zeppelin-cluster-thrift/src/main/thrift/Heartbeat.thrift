@@ -55,7 +55,7 @@ struct ProcessDetails {
   31: optional i64 stopMillis,
   /** True if it has variables, but may be stopped for a start that waits for memory. */
   32: optional bool evictable,
-  /** The work in the background for which the drain of its manager waits. */
+  /** Why the drain of its manager waits for it. */
   40: optional string awaitedWork,
   /** Id of the member on whose machine it runs, if that is not the manager's. It may be offline. */
   33: optional string machine
@@ -97,6 +97,15 @@ struct WaitingStart {
   6: required list<StartObstacle> obstacles
 }
 
+/** Where the other machines must reach that of a server, so that a takeover works. */
+struct TakeoverPorts {
+  /** Zeppelin's event server, as it is announced to interpreter processes. */
+  1: required string host,
+  2: required i32 eventPort,
+  /** The value of zeppelin.interpreter.rpc.portRange. */
+  3: required string processRange
+}
+
 /** What only people read. */
 struct ServerDetails {
   /** Bytes of the disk with the metadata. */
@@ -110,7 +119,12 @@ struct ServerDetails {
   30: optional i64 warmStarts,
   31: optional i64 warmUses,
   /** By interpreter group, the processes on the server's machine, whichever server manages them. */
-  32: optional map<string, ProcessMeasurement> measured
+  32: optional map<string, ProcessMeasurement> measured,
+  50: optional TakeoverPorts ports,
+  /** What a takeover needs and this server cannot connect to: `host:port (purpose)`. */
+  51: optional list<string> blocked,
+  /** True if a remote storage of notes does not answer this server in time. */
+  52: optional bool storageHangs
 }
 
 struct Heartbeat {

@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Tests a shared directory that hangs for one server, like a lost mount. */
+/** Tests shared storages that hang: a directory, like a lost mount, and a remote one. */
 public class HangingShareIT {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -42,6 +43,40 @@ public class HangingShareIT {
       cluster.awaitReadiness(3, 200, "cluster");
       awaitHealth(cluster, "All is well");
       assertTrue(cluster.paragraphIds(3, note).containsAll(paragraphs));
+    }
+  }
+
+  @Test
+  public void healthNamesARemoteStorageThatHangs() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Path plugins = folder.newFolder().toPath();
+    StoragePlugin.install(plugins, HangingRepo.class);
+    try (RealCluster cluster =
+        RealCluster.up(
+            dir,
+            1,
+            "--shared-storage",
+            "--set",
+            "zeppelin.plugins.dir=" + plugins,
+            "--set",
+            "zeppelin.notebook.storage=" + HangingRepo.class.getName())) {
+      cluster.awaitOnline(1);
+      String note = cluster.note(1, "kept");
+      awaitHealth(cluster, "All is well");
+      // First with nobody at work, then with a storage that still answers reads.
+      FutureTask<String> edit = new FutureTask<>(() -> cluster.paragraph(1, note, "text"));
+      for (String call : List.of("get", "save")) {
+        Path pipe = dir.resolve("n1").resolve(call);
+        cluster.execute(List.of("mkfifo", pipe.toString()));
+        if (call.equals("save")) {
+          new Thread(edit).start();
+        }
+        awaitHealth(cluster, "The storage of notes does not answer");
+        new RandomAccessFile(Files.move(pipe, dir.resolve(call)).toFile(), "rw").close();
+        awaitHealth(cluster, "All is well");
+      }
+      String added = edit.get();
+      assertTrue(cluster.paragraphIds(1, note).contains(added));
     }
   }
 

@@ -200,4 +200,17 @@ public class InstallIT extends InstallScripts {
     after.keySet().removeIf(file -> file.startsWith("jars"));
     assertEquals(before, after);
   }
+
+  @Test
+  public void rangesOfPortsAreCheckedAndSet() throws Exception {
+    Path jar = module("1.0");
+    String key = "zeppelin.interpreter.rpc.portRange=";
+    for (String wrong : List.of("7002-7199", "7002", "7199:7002", "7002:70000")) {
+      refused(installing(home, jar, "--set", key + wrong), "FIRST:LAST");
+    }
+    for (String range : List.of("7002:7199", "7002:", ":")) {
+      install(jar, "--set", key + range);
+      assertTrue(start(home).get("server").contains("-D" + key + range));
+    }
+  }
 }

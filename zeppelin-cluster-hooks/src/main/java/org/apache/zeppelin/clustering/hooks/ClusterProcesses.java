@@ -37,6 +37,9 @@ public interface ClusterProcesses {
   /** Called before Zeppelin runs the script that launches the process. */
   void launching(ExecRemoteInterpreterProcess process);
 
+  /** Returns the part of the configured range in which a new process looks for a free port. */
+  String portRange(ExecRemoteInterpreterProcess process, String configured);
+
   /**
    * Creates the interpreter in its process, once for all servers.
    *

@@ -43,6 +43,9 @@ public interface ClusterStorages {
   /** Returns the path under which the storage has a note, which can be a former one. */
   String place(String noteId, String notePath) throws IOException;
 
+  /** Called before a note is saved in the storages. The result is run afterwards. */
+  Runnable saving();
+
   /**
    * Writes the file of a note, unless another server may own the note.
    *

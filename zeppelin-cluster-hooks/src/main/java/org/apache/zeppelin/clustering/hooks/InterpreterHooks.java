@@ -110,6 +110,12 @@ final class InterpreterHooks {
             .in("interpreter.remote.ExecRemoteInterpreterProcess")
             .method("start", STRING)
             .advice("LaunchHooks$Script"));
+    hooks.add(
+        Hook.forPurpose("give processes that start together different ports")
+            .whereThere()
+            .in("interpreter.remote.RemoteInterpreterManagedProcess")
+            .method("getInterpreterPortRange")
+            .advice("LaunchHooks$Ports"));
   }
 
   private static void events(List<Hook> hooks) {

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
 
 /** Advice for Zeppelin's launchers, which start further JVMs before an interpreter process. */
 final class LaunchHooks {
@@ -34,6 +35,20 @@ final class LaunchHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
         cluster.processes().launching(process);
+      }
+    }
+  }
+
+  static final class Ports {
+    private Ports() {}
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.This RemoteInterpreterManagedProcess process,
+        @Advice.Return(readOnly = false) String range) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && process instanceof ExecRemoteInterpreterProcess) {
+        range = cluster.processes().portRange((ExecRemoteInterpreterProcess) process, range);
       }
     }
   }

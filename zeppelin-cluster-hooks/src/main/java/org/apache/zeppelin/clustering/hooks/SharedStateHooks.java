@@ -72,6 +72,11 @@ final class SharedStateHooks {
             .method("get", STRING, STRING, subject)
             .advice("StorageHooks$Identity"));
     hooks.add(
+        Hook.forPurpose("detect a storage that hangs")
+            .in(both)
+            .method("save", "org.apache.zeppelin.notebook.Note", subject)
+            .advice("StorageHooks$Saving"));
+    hooks.add(
         Hook.forPurpose("compare two storages as a member only")
             .in(both)
             .method("sync", "int", "int", subject)

@@ -111,6 +111,23 @@ final class StorageHooks {
     }
   }
 
+  static final class Saving {
+    private Saving() {}
+
+    @Advice.OnMethodEnter
+    static Runnable enter() {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.storages().saving();
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Runnable ended) {
+      if (ended != null) {
+        ended.run();
+      }
+    }
+  }
+
   static final class Identity {
     private Identity() {}
 

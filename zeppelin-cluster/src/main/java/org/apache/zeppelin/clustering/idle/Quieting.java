@@ -94,7 +94,11 @@ final class Quieting implements UseCheck {
     awaited
         .keySet()
         .retainAll(servers.drain().isPresent() ? details.getProcesses().keySet() : Set.of());
-    details.getProcesses().forEach((group, process) -> process.setAwaitedWork(awaited.get(group)));
+    details
+        .getProcesses()
+        .forEach(
+            (group, process) ->
+                process.setAwaitedWork(awaited.getOrDefault(group, process.getAwaitedWork())));
   }
 
   /** Asks all servers. Returns who has used the process; empty if it is in use, or may be. */

@@ -145,6 +145,7 @@ public final class InterpreterCluster implements AutoCloseable {
     servers.details().add(details -> supervisor.addTo(details, recent));
     this.control =
         new ProcessControl(metadata, servers, peers, conf, use, supervisor, runs, settings, local);
+    servers.details().add(control::addTo);
     this.homecoming = new Homecoming(metadata, servers, local, control);
     this.machine =
         new MachineWatch(

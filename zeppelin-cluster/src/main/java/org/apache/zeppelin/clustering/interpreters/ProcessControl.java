@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
@@ -28,6 +30,7 @@ import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,9 @@ public final class ProcessControl {
 
   private final InterpreterSettings settings;
   private final LocalInterpreters local;
+
+  /** By interpreter group, why the last step of a drain has left the process here. */
+  private volatile Map<String, String> awaited = Map.of();
 
   ProcessControl(
       Metadata metadata,
@@ -222,10 +228,17 @@ public final class ProcessControl {
     if (process.getManager().equals(servers.id())) {
       return;
     }
-    if (servers.drain().isPresent()
-        || (!process.isSilent() && local.probe(process) != Probe.Outcome.ANSWERS)) {
+    if (servers.drain().isPresent()) {
+      throw new UnavailableException(servers.id() + " is being drained");
+    }
+    if (!process.isSilent() && local.probe(process) != Probe.Outcome.ANSWERS) {
       throw new UnavailableException(
-          servers.id() + " is being drained, or cannot connect to the process");
+          servers.id()
+              + " cannot connect to the process at "
+              + process.getHost()
+              + ":"
+              + process.getPort()
+              + ". Open this port in the firewall");
     }
     servers.requireSession();
     supervisor.accept(ref, version == 0 ? present.get().getVersion() : version);
@@ -267,6 +280,7 @@ public final class ProcessControl {
   int giveAway(Drain drain, boolean all) {
     List<Entry> mine = new ArrayList<>(supervisor.serving());
     mine.addAll(supervisor.silent());
+    Map<String, String> reasons = new HashMap<>();
     for (Entry entry : mine) {
       ProcessEntry process = entry.getValue().getProcess();
       ProcessRef ref = ProcessCommands.ref(entry);
@@ -275,15 +289,32 @@ public final class ProcessControl {
         supervisor.beginStop(ref, StopCause.DRAIN_LIMIT, servers.id());
       } else if (process.isExisting() || (drain == Drain.RESTART && !all && !process.isSilent())) {
         supervisor.stopIfUnused(ref, StopCause.DRAIN, servers.id(), supervisor.uses(ref));
+        reasons.put(ref.getInterpreterGroupId(), "ends when no run needs it");
       } else if (all || !runs.counts().containsKey(process.getInterpreterGroupId())) {
         // The handover removes the group here, so it waits for paragraphs that this server runs.
-        handOver(entry);
+        handOver(entry).ifPresent(why -> reasons.put(ref.getInterpreterGroupId(), why));
+      } else {
+        reasons.put(ref.getInterpreterGroupId(), "a paragraph runs");
       }
+    }
+    if (!reasons.equals(awaited)) {
+      awaited = reasons;
+      servers.details().changed();
     }
     return supervisor.count();
   }
 
-  private void handOver(Entry entry) {
+  /** Names what a drain waits for, in the details that the processes have already. */
+  void addTo(ServerDetails details) {
+    if (servers.drain().isEmpty()) {
+      awaited = Map.of();
+    }
+    details.getProcesses().forEach((group, process) -> process.setAwaitedWork(awaited.get(group)));
+  }
+
+  /** Returns the reason if no server takes the process. */
+  private Optional<String> handOver(Entry entry) {
+    String reason = "no other server is online";
     ProcessRef ref = ProcessCommands.ref(entry);
     for (String server : takers()) {
       try {
@@ -293,14 +324,16 @@ public final class ProcessControl {
         } else {
           offer(supervisor.require(ref), ref, server);
         }
-        return;
+        return Optional.empty();
       } catch (StaleException e) {
         LOGGER.info("Handover cancelled, process has changed process={}: {}", ref, e.getMessage());
-        return;
+        return Optional.empty();
       } catch (TException e) {
         LOGGER.info("Handover failed server={} process={}: {}", server, ref, e.getMessage());
+        reason = "no server takes it over: " + e.getMessage();
       }
     }
+    return Optional.of(reason);
   }
 
   /** Ids of the other servers that are online, the one with the fewest processes first. */

@@ -268,7 +268,8 @@ final class Health {
     return Statement.of(
         Level.INFO,
         server.name + " is being drained: " + String.join(" and ", parts) + " left.",
-        waitsFor(left) + " You can then stop " + server.name + ".");
+        waitsFor(left) + " You can then stop " + server.name + ".",
+        left.awaited.stream().map(it -> "The drain waits for " + it + ".").toArray(String[]::new));
   }
 
   private static Optional<String> part(int number, String noun) {

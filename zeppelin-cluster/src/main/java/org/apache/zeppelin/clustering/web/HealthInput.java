@@ -132,7 +132,8 @@ final class HealthInput {
         work.notes(server.id()),
         work.processes(server.id()),
         server.runs(),
-        Duration.ofMillis(began + waitMillis - nowMillis));
+        Duration.ofMillis(began + waitMillis - nowMillis),
+        ServerJson.awaited(server.id(), status.loads()));
   }
 
   /** One member. Immutable. */
@@ -173,15 +174,19 @@ final class HealthInput {
     final int runs;
     final Duration rest;
 
+    /** The processes that delay the drain, with the reasons. */
+    final List<String> awaited;
+
     /**
      * @param runs number of paragraphs that the server runs
      * @param rest time until the server also gives away what is in use; negative after that
      */
-    Drain(int notes, int processes, int runs, Duration rest) {
+    Drain(int notes, int processes, int runs, Duration rest, List<String> awaited) {
       this.notes = notes;
       this.processes = processes;
       this.runs = runs;
       this.rest = rest;
+      this.awaited = awaited;
     }
   }
 }

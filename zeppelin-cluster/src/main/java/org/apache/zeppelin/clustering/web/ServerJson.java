@@ -78,7 +78,7 @@ final class ServerJson {
     this.notes = load.isSetNotes() ? new Notes(load.getNotes()) : null;
   }
 
-  private static List<String> awaited(String server, List<ServerLoad> loads) {
+  static List<String> awaited(String server, List<ServerLoad> loads) {
     return loads.stream()
         .filter(
             load ->
@@ -117,7 +117,7 @@ final class ServerJson {
     final int processes;
     final int runs;
 
-    /** The processes whose work in the background delays the drain; null if there are none. */
+    /** The processes that delay the drain, with the reasons; null if there are none. */
     final List<String> awaited;
 
     /**

@@ -183,6 +183,9 @@ public final class StatusApi {
     members.keySet().removeIf(id -> !raft.members().contains(id));
     List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
     further.addAll(Health.lateRuns(lateRuns.get()));
+    Map<String, String> online = new HashMap<>(members);
+    online.keySet().removeIf(id -> status.metadata().get(Keys.server(id)).isEmpty());
+    further.addAll(ReachHealth.of(status.loads(), online));
     List<Statement> health =
         new ArrayList<>(
             Health.of(

@@ -342,6 +342,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     tree.start();
     interpreters.settings().start();
     interpreters.plain().start();
+    interpreters.checkPorts();
     openNotes.start();
     openNotes.followPages(new MemberMoves(services, localNotes, delayedSaves, pageTurns));
     delayedSaves.start();

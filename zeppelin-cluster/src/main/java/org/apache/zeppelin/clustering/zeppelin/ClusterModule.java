@@ -102,7 +102,7 @@ public final class ClusterModule implements Cluster {
     member.start();
     joined.set(member);
     gateways.start(storage);
-    Monitoring.publishMetrics(services, member);
+    Monitoring.publishMetrics(services, member, gateways.storages);
     DaemonThreads.repeat(
         reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
     DaemonThreads.repeatUntil(reporter, this::startScheduler, 1_000);

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
@@ -137,7 +138,16 @@ final class Gateways implements AutoCloseable {
     this.fence = new StorageFence(services.metadata());
     this.storages =
         new SharedStorages(
-            settings.zeppelin(), zeppelin, joined, fence, own, new ConfigurationCopy(services));
+            settings.zeppelin(),
+            zeppelin,
+            joined,
+            fence,
+            new StorageWatch(
+                settings.metadata().diskTimeoutMillis(),
+                DaemonThreads.pool("cluster-storage-check", 1),
+                System::nanoTime),
+            own,
+            new ConfigurationCopy(services));
     this.clientSessions = clientSessions();
     this.notices =
         new Notices(
@@ -256,6 +266,7 @@ final class Gateways implements AutoCloseable {
   void start(NotebookRepo storage) {
     logins.start();
     storages.joined(storage);
+    storages.reportTo(services.servers().details());
     services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
     clientSessions.start(
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));

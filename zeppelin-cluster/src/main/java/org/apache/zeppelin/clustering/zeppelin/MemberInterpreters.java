@@ -13,14 +13,17 @@ import org.apache.zeppelin.clustering.idle.MemoryNotices;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
+import org.apache.zeppelin.clustering.interpreters.TakeoverCheck;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.TakeoverPorts;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGateway;
@@ -85,6 +88,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final ProcessEnds ends;
   private final PlainProcesses plain;
   private final IdleProcesses idle;
+  private final TakeoverCheck takeover;
 
   /**
    * @param owners not called before this server starts to handle calls
@@ -234,6 +238,20 @@ final class MemberInterpreters implements AutoCloseable {
             configured.interpreters().callTimeoutMillis()));
     services.servers().heartbeats().reportAttached(inPlace::attached);
     services.servers().heartbeats().reportNotReady(new SettingReadiness(manager)::notReady);
+    this.takeover =
+        new TakeoverCheck(
+            services.metadata(),
+            services.servers(),
+            new Machine(configured.ownHost())::has,
+            new ConnectProbe(TakeoverCheck.PROBE_MILLIS));
+  }
+
+  void checkPorts() {
+    takeover.start(
+        new TakeoverPorts(
+            manager.getInterpreterEventServer().getHost(),
+            manager.getInterpreterEventServer().getPort(),
+            services.settings().zeppelin().getInterpreterPortRange()));
   }
 
   /** Whether the processes of this server keep running if it stops now. */
@@ -347,6 +365,7 @@ final class MemberInterpreters implements AutoCloseable {
     if (services.settings().keepOnStop() && services.servers().drain().isEmpty()) {
       LOGGER.warn("Server stopped without a drain processesKeepRunning={}", processesStay());
     }
+    takeover.close();
     plain.close();
     idle.close();
     settings.close();

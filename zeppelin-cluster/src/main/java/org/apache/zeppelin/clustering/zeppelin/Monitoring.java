@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -25,8 +26,9 @@ final class Monitoring {
     attempt("Readiness", () -> new ReadinessCheck(services::unready).register());
   }
 
-  static void publishMetrics(ClusterServices services, ClusterMember member) {
-    attempt("Metrics", () -> register(ClusterMetrics.ofZeppelin(), services, member));
+  static void publishMetrics(
+      ClusterServices services, ClusterMember member, SharedStorages storages) {
+    attempt("Metrics", () -> register(ClusterMetrics.ofZeppelin(), services, member, storages));
   }
 
   static void attempt(String what, Runnable publication) {
@@ -42,14 +44,18 @@ final class Monitoring {
   }
 
   private static void register(
-      ClusterMetrics metrics, ClusterServices services, ClusterMember member) {
+      ClusterMetrics metrics,
+      ClusterServices services,
+      ClusterMember member,
+      SharedStorages storages) {
     Metadata metadata = services.metadata();
     metrics.servers(
         metadata::status,
         () -> services.unready().isEmpty(),
         () -> metadata.local().sessions().size(),
         services.commits());
-    metrics.disks(services::diskHangs);
+    metrics.disks(
+        disk -> services.diskHangs(disk) || (disk.equals(DiskState.NOTES) && storages.hangs()));
     metrics.notes(
         () -> member.openNotes().owners().owned().size(),
         member.browsers()::count,

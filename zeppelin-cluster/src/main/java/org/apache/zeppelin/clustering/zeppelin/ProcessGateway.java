@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
@@ -27,6 +28,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final ZeppelinConfiguration configuration;
   private final EventConnections connections;
   private final JoinedMember joined;
+  private final ProcessPorts ports = new ProcessPorts();
 
   /**
    * @param self id of this server
@@ -64,6 +66,11 @@ final class ProcessGateway implements ClusterProcesses {
   public void launching(ExecRemoteInterpreterProcess process) {
     LaunchShortcuts.skipNeedlessDownload(process, configuration);
     address.addTo(process.getEnv());
+  }
+
+  @Override
+  public String portRange(ExecRemoteInterpreterProcess process, String configured) {
+    return ports.next(configured, process.getEnv());
   }
 
   @Override

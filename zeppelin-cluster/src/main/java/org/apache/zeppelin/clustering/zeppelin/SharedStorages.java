@@ -14,9 +14,11 @@ import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
+import org.apache.zeppelin.clustering.servers.DetailsSource;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitFolder;
@@ -60,12 +62,14 @@ final class SharedStorages implements ClusterStorages {
   private final ConfigurationCopy originals;
 
   private final RepoFiles files;
+  private final StorageWatch watch;
 
   SharedStorages(
       ZeppelinConfiguration configuration,
       ZeppelinRelease zeppelin,
       JoinedMember joined,
       StorageFence fence,
+      StorageWatch watch,
       OwnNotes own,
       ConfigurationCopy originals) {
     this.configuration = configuration;
@@ -75,6 +79,7 @@ final class SharedStorages implements ClusterStorages {
     this.maxInMemory =
         configuration.getInt("ZEPPELIN_NOTE_CACHE_THRESHOLD", "zeppelin.note.cache.threshold", 50);
     this.files = new RepoFiles(fence);
+    this.watch = watch;
     this.own = own;
     this.originals = originals;
   }
@@ -118,6 +123,22 @@ final class SharedStorages implements ClusterStorages {
     return own.enabled() || joined.present().isEmpty()
         ? notePath
         : shared().find(noteId).orElse(notePath);
+  }
+
+  @Override
+  public Runnable saving() {
+    return watch.begin();
+  }
+
+  /** Reports whether a remote storage hangs. Directories are checked like disks. */
+  void reportTo(DetailsSource details) {
+    if (!fenced()) {
+      details.add(it -> it.setStorageHangs(hangs()), () -> watch.tick(files::askRemote));
+    }
+  }
+
+  boolean hangs() {
+    return watch.hangs();
   }
 
   private OpenNotes openNotes() {

@@ -169,6 +169,19 @@ public class DrainedProcessesTest extends ProcessServers {
     assertEquals(nodes.get(2).id, find(1).manager());
   }
 
+  @Test
+  public void aDrainReportsWhyNoServerTakesAProcess() throws Exception {
+    RunningProcess process = find(0);
+    nodes.get(1).local.reachable = false;
+    nodes.get(2).local.reachable = false;
+    drain(0, Drain.STAY);
+    assertEquals(1, nodes.get(0).cluster.giveAway(Drain.STAY, true));
+    String reason = "cannot connect to the process at " + process.host() + ":" + process.port();
+    TestNodes.await(
+        "the leader has the reason",
+        () -> nodes.get(1).servers.loads().toString().contains(reason));
+  }
+
   /** A server that hangs may execute the request when its caller has long given up. */
   @Test
   public void processThatHasChangedSinceTheOfferIsNotTaken() throws Exception {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
 import org.apache.zeppelin.clustering.web.HealthInput.Server;
 import org.junit.Test;
@@ -147,7 +148,7 @@ public class HealthTest {
 
   @Test
   public void aDrainNamesWhatIsLeftAndItsTimeLimit() {
-    Server host2 = draining(2, new Drain(1, 1, 1, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(1, 1, 1, SEVEN_MINUTES, List.of()));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -158,7 +159,7 @@ public class HealthTest {
 
   @Test
   public void aDrainWithoutRunsWaitsForNoParagraph() {
-    Server host2 = draining(2, new Drain(0, 2, 0, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(0, 2, 0, SEVEN_MINUTES, List.of()));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -168,7 +169,7 @@ public class HealthTest {
 
   @Test
   public void aDrainAfterItsTimeLimitAlsoMovesWhatIsInUse() {
-    Server host2 = draining(2, new Drain(3, 0, 2, Duration.ofSeconds(-1)));
+    Server host2 = draining(2, new Drain(3, 0, 2, Duration.ofSeconds(-1), List.of()));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -179,7 +180,7 @@ public class HealthTest {
 
   @Test
   public void anEmptyServerCanBeStopped() {
-    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES));
+    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES, List.of()));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -255,7 +256,7 @@ public class HealthTest {
 
   @Test
   public void theMostUrgentStatementComesFirst() {
-    Server host1 = draining(1, new Drain(1, 0, 0, SEVEN_MINUTES));
+    Server host1 = draining(1, new Drain(1, 0, 0, SEVEN_MINUTES, List.of()));
     Server host3 = withNotes(3, new NoteCopies(true, 0, 2, 0));
     assertEquals(
         List.of("error", "warning", "info"),
@@ -338,5 +339,20 @@ public class HealthTest {
         "info",
         "Notes are being imported: 12 left on host1 and host2.",
         "Users can work with the notes that are imported. They cannot remove notes yet.");
+  }
+
+  @Test
+  public void onlyStepsNameWhatAnOnlineServerCannotReach() {
+    ServerDetails details = new ServerDetails().setStorageHangs(true).setBlocked(List.of("b:7001"));
+    List<ServerLoad> loads = List.of(new ServerLoad().setServer("a:1").setDetails(details));
+    assertEquals(List.of(), ReachHealth.of(loads, Map.of()));
+    List<Statement> all = ReachHealth.of(loads, Map.of("a:1", "host1"));
+    assertStatement(
+        all.get(0),
+        "error",
+        "The storage of notes does not answer host1.",
+        "Opening and saving notes waits or fails.");
+    assertEquals("A takeover would fail: ports between the servers are blocked.", all.get(1).title);
+    assertEquals("host1 cannot connect to b:7001.", all.get(1).steps.get(0));
   }
 }

@@ -15,6 +15,7 @@ import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
@@ -46,6 +47,7 @@ public class SharedStoragesTest {
             Releases.of("0.10.0"),
             new JoinedMember(),
             new StorageFence(mock(Metadata.class)),
+            mock(StorageWatch.class),
             mock(OwnNotes.class),
             mock(ConfigurationCopy.class));
     root = VFS.getManager().resolveFile(folder.getRoot().toURI());

@@ -434,14 +434,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
             case 2: // SERVERS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list140 = iprot.readListBegin();
-                  struct.servers = new java.util.ArrayList<ServerLoad>(_list140.size);
-                  @org.apache.thrift.annotation.Nullable ServerLoad _elem141;
-                  for (int _i142 = 0; _i142 < _list140.size; ++_i142)
+                  org.apache.thrift.protocol.TList _list148 = iprot.readListBegin();
+                  struct.servers = new java.util.ArrayList<ServerLoad>(_list148.size);
+                  @org.apache.thrift.annotation.Nullable ServerLoad _elem149;
+                  for (int _i150 = 0; _i150 < _list148.size; ++_i150)
                   {
-                    _elem141 = new ServerLoad();
-                    _elem141.read(iprot);
-                    struct.servers.add(_elem141);
+                    _elem149 = new ServerLoad();
+                    _elem149.read(iprot);
+                    struct.servers.add(_elem149);
                   }
                   iprot.readListEnd();
                 }
@@ -478,9 +478,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         oprot.writeFieldBegin(SERVERS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.servers.size()));
-          for (ServerLoad _iter143 : struct.servers)
+          for (ServerLoad _iter151 : struct.servers)
           {
-            _iter143.write(oprot);
+            _iter151.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -507,9 +507,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       oprot.writeString(struct.leader);
       {
         oprot.writeI32(struct.servers.size());
-        for (ServerLoad _iter144 : struct.servers)
+        for (ServerLoad _iter152 : struct.servers)
         {
-          _iter144.write(oprot);
+          _iter152.write(oprot);
         }
       }
     }
@@ -522,14 +522,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         struct.leader = iprot.readString();
         struct.setLeaderIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list145 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.servers = new java.util.ArrayList<ServerLoad>(_list145.size);
-          @org.apache.thrift.annotation.Nullable ServerLoad _elem146;
-          for (int _i147 = 0; _i147 < _list145.size; ++_i147)
+          org.apache.thrift.protocol.TList _list153 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.servers = new java.util.ArrayList<ServerLoad>(_list153.size);
+          @org.apache.thrift.annotation.Nullable ServerLoad _elem154;
+          for (int _i155 = 0; _i155 < _list153.size; ++_i155)
           {
-            _elem146 = new ServerLoad();
-            _elem146.read(iprot);
-            struct.servers.add(_elem146);
+            _elem154 = new ServerLoad();
+            _elem154.read(iprot);
+            struct.servers.add(_elem154);
           }
         }
         struct.setServersIsSet(true);

@@ -1233,14 +1233,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 4: // PROCESSES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list56 = iprot.readListBegin();
-                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list56.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem57;
-                  for (int _i58 = 0; _i58 < _list56.size; ++_i58)
+                  org.apache.thrift.protocol.TList _list64 = iprot.readListBegin();
+                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list64.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem65;
+                  for (int _i66 = 0; _i66 < _list64.size; ++_i66)
                   {
-                    _elem57 = new ProcessLiveness();
-                    _elem57.read(iprot);
-                    struct.processes.add(_elem57);
+                    _elem65 = new ProcessLiveness();
+                    _elem65.read(iprot);
+                    struct.processes.add(_elem65);
                   }
                   iprot.readListEnd();
                 }
@@ -1252,14 +1252,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 5: // ATTACHED
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list59 = iprot.readListBegin();
-                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list59.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem60;
-                  for (int _i61 = 0; _i61 < _list59.size; ++_i61)
+                  org.apache.thrift.protocol.TList _list67 = iprot.readListBegin();
+                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list67.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem68;
+                  for (int _i69 = 0; _i69 < _list67.size; ++_i69)
                   {
-                    _elem60 = new ProcessLiveness();
-                    _elem60.read(iprot);
-                    struct.attached.add(_elem60);
+                    _elem68 = new ProcessLiveness();
+                    _elem68.read(iprot);
+                    struct.attached.add(_elem68);
                   }
                   iprot.readListEnd();
                 }
@@ -1271,15 +1271,15 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 6: // RUNS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map62 = iprot.readMapBegin();
-                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map62.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _key63;
-                  int _val64;
-                  for (int _i65 = 0; _i65 < _map62.size; ++_i65)
+                  org.apache.thrift.protocol.TMap _map70 = iprot.readMapBegin();
+                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map70.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key71;
+                  int _val72;
+                  for (int _i73 = 0; _i73 < _map70.size; ++_i73)
                   {
-                    _key63 = iprot.readString();
-                    _val64 = iprot.readI32();
-                    struct.runs.put(_key63, _val64);
+                    _key71 = iprot.readString();
+                    _val72 = iprot.readI32();
+                    struct.runs.put(_key71, _val72);
                   }
                   iprot.readMapEnd();
                 }
@@ -1316,14 +1316,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
             case 10: // WAITING
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list66 = iprot.readListBegin();
-                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list66.size);
-                  @org.apache.thrift.annotation.Nullable WaitingStart _elem67;
-                  for (int _i68 = 0; _i68 < _list66.size; ++_i68)
+                  org.apache.thrift.protocol.TList _list74 = iprot.readListBegin();
+                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list74.size);
+                  @org.apache.thrift.annotation.Nullable WaitingStart _elem75;
+                  for (int _i76 = 0; _i76 < _list74.size; ++_i76)
                   {
-                    _elem67 = new WaitingStart();
-                    _elem67.read(iprot);
-                    struct.waiting.add(_elem67);
+                    _elem75 = new WaitingStart();
+                    _elem75.read(iprot);
+                    struct.waiting.add(_elem75);
                   }
                   iprot.readListEnd();
                 }
@@ -1374,9 +1374,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (ProcessLiveness _iter69 : struct.processes)
+            for (ProcessLiveness _iter77 : struct.processes)
             {
-              _iter69.write(oprot);
+              _iter77.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1388,9 +1388,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter70 : struct.attached)
+            for (ProcessLiveness _iter78 : struct.attached)
             {
-              _iter70.write(oprot);
+              _iter78.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1402,10 +1402,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter71 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter79 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter71.getKey());
-              oprot.writeI32(_iter71.getValue());
+              oprot.writeString(_iter79.getKey());
+              oprot.writeI32(_iter79.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1432,9 +1432,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter72 : struct.waiting)
+            for (WaitingStart _iter80 : struct.waiting)
             {
-              _iter72.write(oprot);
+              _iter80.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1486,28 +1486,28 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (ProcessLiveness _iter73 : struct.processes)
+          for (ProcessLiveness _iter81 : struct.processes)
           {
-            _iter73.write(oprot);
+            _iter81.write(oprot);
           }
         }
       }
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter74 : struct.attached)
+          for (ProcessLiveness _iter82 : struct.attached)
           {
-            _iter74.write(oprot);
+            _iter82.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter75 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter83 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter75.getKey());
-            oprot.writeI32(_iter75.getValue());
+            oprot.writeString(_iter83.getKey());
+            oprot.writeI32(_iter83.getValue());
           }
         }
       }
@@ -1520,9 +1520,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter76 : struct.waiting)
+          for (WaitingStart _iter84 : struct.waiting)
           {
-            _iter76.write(oprot);
+            _iter84.write(oprot);
           }
         }
       }
@@ -1545,43 +1545,43 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         java.util.BitSet incoming = iprot.readBitSet(6);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list77 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.processes = new java.util.ArrayList<ProcessLiveness>(_list77.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem78;
-            for (int _i79 = 0; _i79 < _list77.size; ++_i79)
+            org.apache.thrift.protocol.TList _list85 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.processes = new java.util.ArrayList<ProcessLiveness>(_list85.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem86;
+            for (int _i87 = 0; _i87 < _list85.size; ++_i87)
             {
-              _elem78 = new ProcessLiveness();
-              _elem78.read(iprot);
-              struct.processes.add(_elem78);
+              _elem86 = new ProcessLiveness();
+              _elem86.read(iprot);
+              struct.processes.add(_elem86);
             }
           }
           struct.setProcessesIsSet(true);
         }
         if (incoming.get(1)) {
           {
-            org.apache.thrift.protocol.TList _list80 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list80.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem81;
-            for (int _i82 = 0; _i82 < _list80.size; ++_i82)
+            org.apache.thrift.protocol.TList _list88 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list88.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem89;
+            for (int _i90 = 0; _i90 < _list88.size; ++_i90)
             {
-              _elem81 = new ProcessLiveness();
-              _elem81.read(iprot);
-              struct.attached.add(_elem81);
+              _elem89 = new ProcessLiveness();
+              _elem89.read(iprot);
+              struct.attached.add(_elem89);
             }
           }
           struct.setAttachedIsSet(true);
         }
         if (incoming.get(2)) {
           {
-            org.apache.thrift.protocol.TMap _map83 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map83.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key84;
-            int _val85;
-            for (int _i86 = 0; _i86 < _map83.size; ++_i86)
+            org.apache.thrift.protocol.TMap _map91 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map91.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key92;
+            int _val93;
+            for (int _i94 = 0; _i94 < _map91.size; ++_i94)
             {
-              _key84 = iprot.readString();
-              _val85 = iprot.readI32();
-              struct.runs.put(_key84, _val85);
+              _key92 = iprot.readString();
+              _val93 = iprot.readI32();
+              struct.runs.put(_key92, _val93);
             }
           }
           struct.setRunsIsSet(true);
@@ -1597,14 +1597,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         }
         if (incoming.get(5)) {
           {
-            org.apache.thrift.protocol.TList _list87 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.waiting = new java.util.ArrayList<WaitingStart>(_list87.size);
-            @org.apache.thrift.annotation.Nullable WaitingStart _elem88;
-            for (int _i89 = 0; _i89 < _list87.size; ++_i89)
+            org.apache.thrift.protocol.TList _list95 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.waiting = new java.util.ArrayList<WaitingStart>(_list95.size);
+            @org.apache.thrift.annotation.Nullable WaitingStart _elem96;
+            for (int _i97 = 0; _i97 < _list95.size; ++_i97)
             {
-              _elem88 = new WaitingStart();
-              _elem88.read(iprot);
-              struct.waiting.add(_elem88);
+              _elem96 = new WaitingStart();
+              _elem96.read(iprot);
+              struct.waiting.add(_elem96);
             }
           }
           struct.setWaitingIsSet(true);

@@ -67,7 +67,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
      */
     EVICTABLE((short)32, "evictable"),
     /**
-     * The work in the background for which the drain of its manager waits.
+     * Why the drain of its manager waits for it.
      */
     AWAITED_WORK((short)40, "awaitedWork"),
     /**
@@ -456,7 +456,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   }
 
   /**
-   * The work in the background for which the drain of its manager waits.
+   * Why the drain of its manager waits for it.
    */
   @org.apache.thrift.annotation.Nullable
   public java.lang.String getAwaitedWork() {
@@ -464,7 +464,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   }
 
   /**
-   * The work in the background for which the drain of its manager waits.
+   * Why the drain of its manager waits for it.
    */
   public ProcessDetails setAwaitedWork(@org.apache.thrift.annotation.Nullable java.lang.String awaitedWork) {
     this.awaitedWork = awaitedWork;

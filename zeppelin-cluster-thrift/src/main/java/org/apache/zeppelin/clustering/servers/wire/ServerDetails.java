@@ -20,6 +20,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField WARM_STARTS_FIELD_DESC = new org.apache.thrift.protocol.TField("warmStarts", org.apache.thrift.protocol.TType.I64, (short)30);
   private static final org.apache.thrift.protocol.TField WARM_USES_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUses", org.apache.thrift.protocol.TType.I64, (short)31);
   private static final org.apache.thrift.protocol.TField MEASURED_FIELD_DESC = new org.apache.thrift.protocol.TField("measured", org.apache.thrift.protocol.TType.MAP, (short)32);
+  private static final org.apache.thrift.protocol.TField PORTS_FIELD_DESC = new org.apache.thrift.protocol.TField("ports", org.apache.thrift.protocol.TType.STRUCT, (short)50);
+  private static final org.apache.thrift.protocol.TField BLOCKED_FIELD_DESC = new org.apache.thrift.protocol.TField("blocked", org.apache.thrift.protocol.TType.LIST, (short)51);
+  private static final org.apache.thrift.protocol.TField STORAGE_HANGS_FIELD_DESC = new org.apache.thrift.protocol.TField("storageHangs", org.apache.thrift.protocol.TType.BOOL, (short)52);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerDetailsTupleSchemeFactory();
@@ -31,6 +34,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private long warmStarts; // optional
   private long warmUses; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessMeasurement> measured; // optional
+  private @org.apache.thrift.annotation.Nullable TakeoverPorts ports; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> blocked; // optional
+  private boolean storageHangs; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -55,7 +61,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     /**
      * By interpreter group, the processes on the server's machine, whichever server manages them.
      */
-    MEASURED((short)32, "measured");
+    MEASURED((short)32, "measured"),
+    PORTS((short)50, "ports"),
+    /**
+     * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
+     */
+    BLOCKED((short)51, "blocked"),
+    /**
+     * True if a remote storage of notes does not answer this server in time.
+     */
+    STORAGE_HANGS((short)52, "storageHangs");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -85,6 +100,12 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return WARM_USES;
         case 32: // MEASURED
           return MEASURED;
+        case 50: // PORTS
+          return PORTS;
+        case 51: // BLOCKED
+          return BLOCKED;
+        case 52: // STORAGE_HANGS
+          return STORAGE_HANGS;
         default:
           return null;
       }
@@ -132,8 +153,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final int __DISKFREE_ISSET_ID = 1;
   private static final int __WARMSTARTS_ISSET_ID = 2;
   private static final int __WARMUSES_ISSET_ID = 3;
+  private static final int __STORAGEHANGS_ISSET_ID = 4;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.BLOCKED,_Fields.STORAGE_HANGS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -157,6 +179,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
             new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessMeasurement.class))));
+    tmpMap.put(_Fields.PORTS, new org.apache.thrift.meta_data.FieldMetaData("ports", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TakeoverPorts.class)));
+    tmpMap.put(_Fields.BLOCKED, new org.apache.thrift.meta_data.FieldMetaData("blocked", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.STORAGE_HANGS, new org.apache.thrift.meta_data.FieldMetaData("storageHangs", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerDetails.class, metaDataMap);
   }
@@ -218,6 +247,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       this.measured = __this__measured;
     }
+    if (other.isSetPorts()) {
+      this.ports = new TakeoverPorts(other.ports);
+    }
+    if (other.isSetBlocked()) {
+      java.util.List<java.lang.String> __this__blocked = new java.util.ArrayList<java.lang.String>(other.blocked);
+      this.blocked = __this__blocked;
+    }
+    this.storageHangs = other.storageHangs;
   }
 
   @Override
@@ -238,6 +275,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     setWarmUsesIsSet(false);
     this.warmUses = 0;
     this.measured = null;
+    this.ports = null;
+    this.blocked = null;
+    setStorageHangsIsSet(false);
+    this.storageHangs = false;
   }
 
   /**
@@ -470,6 +511,107 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
   }
 
+  @org.apache.thrift.annotation.Nullable
+  public TakeoverPorts getPorts() {
+    return this.ports;
+  }
+
+  public ServerDetails setPorts(@org.apache.thrift.annotation.Nullable TakeoverPorts ports) {
+    this.ports = ports;
+    return this;
+  }
+
+  public void unsetPorts() {
+    this.ports = null;
+  }
+
+  /** Returns true if field ports is set (has been assigned a value) and false otherwise */
+  public boolean isSetPorts() {
+    return this.ports != null;
+  }
+
+  public void setPortsIsSet(boolean value) {
+    if (!value) {
+      this.ports = null;
+    }
+  }
+
+  public int getBlockedSize() {
+    return (this.blocked == null) ? 0 : this.blocked.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getBlockedIterator() {
+    return (this.blocked == null) ? null : this.blocked.iterator();
+  }
+
+  public void addToBlocked(java.lang.String elem) {
+    if (this.blocked == null) {
+      this.blocked = new java.util.ArrayList<java.lang.String>();
+    }
+    this.blocked.add(elem);
+  }
+
+  /**
+   * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.String> getBlocked() {
+    return this.blocked;
+  }
+
+  /**
+   * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
+   */
+  public ServerDetails setBlocked(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> blocked) {
+    this.blocked = blocked;
+    return this;
+  }
+
+  public void unsetBlocked() {
+    this.blocked = null;
+  }
+
+  /** Returns true if field blocked is set (has been assigned a value) and false otherwise */
+  public boolean isSetBlocked() {
+    return this.blocked != null;
+  }
+
+  public void setBlockedIsSet(boolean value) {
+    if (!value) {
+      this.blocked = null;
+    }
+  }
+
+  /**
+   * True if a remote storage of notes does not answer this server in time.
+   */
+  public boolean isStorageHangs() {
+    return this.storageHangs;
+  }
+
+  /**
+   * True if a remote storage of notes does not answer this server in time.
+   */
+  public ServerDetails setStorageHangs(boolean storageHangs) {
+    this.storageHangs = storageHangs;
+    setStorageHangsIsSet(true);
+    return this;
+  }
+
+  public void unsetStorageHangs() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID);
+  }
+
+  /** Returns true if field storageHangs is set (has been assigned a value) and false otherwise */
+  public boolean isSetStorageHangs() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID);
+  }
+
+  public void setStorageHangsIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -529,6 +671,30 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
+    case PORTS:
+      if (value == null) {
+        unsetPorts();
+      } else {
+        setPorts((TakeoverPorts)value);
+      }
+      break;
+
+    case BLOCKED:
+      if (value == null) {
+        unsetBlocked();
+      } else {
+        setBlocked((java.util.List<java.lang.String>)value);
+      }
+      break;
+
+    case STORAGE_HANGS:
+      if (value == null) {
+        unsetStorageHangs();
+      } else {
+        setStorageHangs((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -557,6 +723,15 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     case MEASURED:
       return getMeasured();
 
+    case PORTS:
+      return getPorts();
+
+    case BLOCKED:
+      return getBlocked();
+
+    case STORAGE_HANGS:
+      return isStorageHangs();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -583,6 +758,12 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetWarmUses();
     case MEASURED:
       return isSetMeasured();
+    case PORTS:
+      return isSetPorts();
+    case BLOCKED:
+      return isSetBlocked();
+    case STORAGE_HANGS:
+      return isSetStorageHangs();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -663,6 +844,33 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
+    boolean this_present_ports = true && this.isSetPorts();
+    boolean that_present_ports = true && that.isSetPorts();
+    if (this_present_ports || that_present_ports) {
+      if (!(this_present_ports && that_present_ports))
+        return false;
+      if (!this.ports.equals(that.ports))
+        return false;
+    }
+
+    boolean this_present_blocked = true && this.isSetBlocked();
+    boolean that_present_blocked = true && that.isSetBlocked();
+    if (this_present_blocked || that_present_blocked) {
+      if (!(this_present_blocked && that_present_blocked))
+        return false;
+      if (!this.blocked.equals(that.blocked))
+        return false;
+    }
+
+    boolean this_present_storageHangs = true && this.isSetStorageHangs();
+    boolean that_present_storageHangs = true && that.isSetStorageHangs();
+    if (this_present_storageHangs || that_present_storageHangs) {
+      if (!(this_present_storageHangs && that_present_storageHangs))
+        return false;
+      if (this.storageHangs != that.storageHangs)
+        return false;
+    }
+
     return true;
   }
 
@@ -697,6 +905,18 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetMeasured()) ? 131071 : 524287);
     if (isSetMeasured())
       hashCode = hashCode * 8191 + measured.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetPorts()) ? 131071 : 524287);
+    if (isSetPorts())
+      hashCode = hashCode * 8191 + ports.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetBlocked()) ? 131071 : 524287);
+    if (isSetBlocked())
+      hashCode = hashCode * 8191 + blocked.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetStorageHangs()) ? 131071 : 524287);
+    if (isSetStorageHangs())
+      hashCode = hashCode * 8191 + ((storageHangs) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -779,6 +999,36 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetPorts(), other.isSetPorts());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetPorts()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.ports, other.ports);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetBlocked(), other.isSetBlocked());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetBlocked()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.blocked, other.blocked);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetStorageHangs(), other.isSetStorageHangs());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetStorageHangs()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.storageHangs, other.storageHangs);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -856,6 +1106,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       first = false;
     }
+    if (isSetPorts()) {
+      if (!first) sb.append(", ");
+      sb.append("ports:");
+      if (this.ports == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.ports);
+      }
+      first = false;
+    }
+    if (isSetBlocked()) {
+      if (!first) sb.append(", ");
+      sb.append("blocked:");
+      if (this.blocked == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.blocked);
+      }
+      first = false;
+    }
+    if (isSetStorageHangs()) {
+      if (!first) sb.append(", ");
+      sb.append("storageHangs:");
+      sb.append(this.storageHangs);
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -863,6 +1139,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   public void validate() throws org.apache.thrift.TException {
     // check for required fields
     // check for sub-struct validity
+    if (ports != null) {
+      ports.validate();
+    }
   }
 
   private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
@@ -1000,6 +1279,41 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 50: // PORTS
+              if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+                struct.ports = new TakeoverPorts();
+                struct.ports.read(iprot);
+                struct.setPortsIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 51: // BLOCKED
+              if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+                {
+                  org.apache.thrift.protocol.TList _list38 = iprot.readListBegin();
+                  struct.blocked = new java.util.ArrayList<java.lang.String>(_list38.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem39;
+                  for (int _i40 = 0; _i40 < _list38.size; ++_i40)
+                  {
+                    _elem39 = iprot.readString();
+                    struct.blocked.add(_elem39);
+                  }
+                  iprot.readListEnd();
+                }
+                struct.setBlockedIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 52: // STORAGE_HANGS
+              if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+                struct.storageHangs = iprot.readBool();
+                struct.setStorageHangsIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -1034,10 +1348,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter38 : struct.processes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter41 : struct.processes.entrySet())
             {
-              oprot.writeString(_iter38.getKey());
-              _iter38.getValue().write(oprot);
+              oprot.writeString(_iter41.getKey());
+              _iter41.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1049,10 +1363,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.notes.size()));
-            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter39 : struct.notes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter42 : struct.notes.entrySet())
             {
-              oprot.writeString(_iter39.getKey());
-              _iter39.getValue().write(oprot);
+              oprot.writeString(_iter42.getKey());
+              _iter42.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1074,15 +1388,41 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(MEASURED_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.measured.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter40 : struct.measured.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter43 : struct.measured.entrySet())
             {
-              oprot.writeString(_iter40.getKey());
-              _iter40.getValue().write(oprot);
+              oprot.writeString(_iter43.getKey());
+              _iter43.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
           oprot.writeFieldEnd();
         }
+      }
+      if (struct.ports != null) {
+        if (struct.isSetPorts()) {
+          oprot.writeFieldBegin(PORTS_FIELD_DESC);
+          struct.ports.write(oprot);
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.blocked != null) {
+        if (struct.isSetBlocked()) {
+          oprot.writeFieldBegin(BLOCKED_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.blocked.size()));
+            for (java.lang.String _iter44 : struct.blocked)
+            {
+              oprot.writeString(_iter44);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.isSetStorageHangs()) {
+        oprot.writeFieldBegin(STORAGE_HANGS_FIELD_DESC);
+        oprot.writeBool(struct.storageHangs);
+        oprot.writeFieldEnd();
       }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
@@ -1124,7 +1464,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         optionals.set(6);
       }
-      oprot.writeBitSet(optionals, 7);
+      if (struct.isSetPorts()) {
+        optionals.set(7);
+      }
+      if (struct.isSetBlocked()) {
+        optionals.set(8);
+      }
+      if (struct.isSetStorageHangs()) {
+        optionals.set(9);
+      }
+      oprot.writeBitSet(optionals, 10);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -1134,20 +1483,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter41 : struct.processes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter45 : struct.processes.entrySet())
           {
-            oprot.writeString(_iter41.getKey());
-            _iter41.getValue().write(oprot);
+            oprot.writeString(_iter45.getKey());
+            _iter45.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetNotes()) {
         {
           oprot.writeI32(struct.notes.size());
-          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter42 : struct.notes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter46 : struct.notes.entrySet())
           {
-            oprot.writeString(_iter42.getKey());
-            _iter42.getValue().write(oprot);
+            oprot.writeString(_iter46.getKey());
+            _iter46.getValue().write(oprot);
           }
         }
       }
@@ -1160,12 +1509,27 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         {
           oprot.writeI32(struct.measured.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter43 : struct.measured.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter47 : struct.measured.entrySet())
           {
-            oprot.writeString(_iter43.getKey());
-            _iter43.getValue().write(oprot);
+            oprot.writeString(_iter47.getKey());
+            _iter47.getValue().write(oprot);
           }
         }
+      }
+      if (struct.isSetPorts()) {
+        struct.ports.write(oprot);
+      }
+      if (struct.isSetBlocked()) {
+        {
+          oprot.writeI32(struct.blocked.size());
+          for (java.lang.String _iter48 : struct.blocked)
+          {
+            oprot.writeString(_iter48);
+          }
+        }
+      }
+      if (struct.isSetStorageHangs()) {
+        oprot.writeBool(struct.storageHangs);
       }
     }
 
@@ -1174,7 +1538,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       prot.incrementRecursionDepth();
       try {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(7);
+        java.util.BitSet incoming = iprot.readBitSet(10);
         if (incoming.get(0)) {
           struct.diskCapacity = iprot.readI64();
           struct.setDiskCapacityIsSet(true);
@@ -1185,32 +1549,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         }
         if (incoming.get(2)) {
           {
-            org.apache.thrift.protocol.TMap _map44 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-            struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map44.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key45;
-            @org.apache.thrift.annotation.Nullable ProcessDetails _val46;
-            for (int _i47 = 0; _i47 < _map44.size; ++_i47)
+            org.apache.thrift.protocol.TMap _map49 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map49.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key50;
+            @org.apache.thrift.annotation.Nullable ProcessDetails _val51;
+            for (int _i52 = 0; _i52 < _map49.size; ++_i52)
             {
-              _key45 = iprot.readString();
-              _val46 = new ProcessDetails();
-              _val46.read(iprot);
-              struct.processes.put(_key45, _val46);
+              _key50 = iprot.readString();
+              _val51 = new ProcessDetails();
+              _val51.read(iprot);
+              struct.processes.put(_key50, _val51);
             }
           }
           struct.setProcessesIsSet(true);
         }
         if (incoming.get(3)) {
           {
-            org.apache.thrift.protocol.TMap _map48 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-            struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map48.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key49;
-            @org.apache.thrift.annotation.Nullable NoteDetails _val50;
-            for (int _i51 = 0; _i51 < _map48.size; ++_i51)
+            org.apache.thrift.protocol.TMap _map53 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map53.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key54;
+            @org.apache.thrift.annotation.Nullable NoteDetails _val55;
+            for (int _i56 = 0; _i56 < _map53.size; ++_i56)
             {
-              _key49 = iprot.readString();
-              _val50 = new NoteDetails();
-              _val50.read(iprot);
-              struct.notes.put(_key49, _val50);
+              _key54 = iprot.readString();
+              _val55 = new NoteDetails();
+              _val55.read(iprot);
+              struct.notes.put(_key54, _val55);
             }
           }
           struct.setNotesIsSet(true);
@@ -1225,19 +1589,41 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         }
         if (incoming.get(6)) {
           {
-            org.apache.thrift.protocol.TMap _map52 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-            struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map52.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key53;
-            @org.apache.thrift.annotation.Nullable ProcessMeasurement _val54;
-            for (int _i55 = 0; _i55 < _map52.size; ++_i55)
+            org.apache.thrift.protocol.TMap _map57 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+            struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map57.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key58;
+            @org.apache.thrift.annotation.Nullable ProcessMeasurement _val59;
+            for (int _i60 = 0; _i60 < _map57.size; ++_i60)
             {
-              _key53 = iprot.readString();
-              _val54 = new ProcessMeasurement();
-              _val54.read(iprot);
-              struct.measured.put(_key53, _val54);
+              _key58 = iprot.readString();
+              _val59 = new ProcessMeasurement();
+              _val59.read(iprot);
+              struct.measured.put(_key58, _val59);
             }
           }
           struct.setMeasuredIsSet(true);
+        }
+        if (incoming.get(7)) {
+          struct.ports = new TakeoverPorts();
+          struct.ports.read(iprot);
+          struct.setPortsIsSet(true);
+        }
+        if (incoming.get(8)) {
+          {
+            org.apache.thrift.protocol.TList _list61 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.blocked = new java.util.ArrayList<java.lang.String>(_list61.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem62;
+            for (int _i63 = 0; _i63 < _list61.size; ++_i63)
+            {
+              _elem62 = iprot.readString();
+              struct.blocked.add(_elem62);
+            }
+          }
+          struct.setBlockedIsSet(true);
+        }
+        if (incoming.get(9)) {
+          struct.storageHangs = iprot.readBool();
+          struct.setStorageHangsIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

@@ -1483,14 +1483,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 4: // PROCESSES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list90 = iprot.readListBegin();
-                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list90.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem91;
-                  for (int _i92 = 0; _i92 < _list90.size; ++_i92)
+                  org.apache.thrift.protocol.TList _list98 = iprot.readListBegin();
+                  struct.processes = new java.util.ArrayList<ProcessLiveness>(_list98.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem99;
+                  for (int _i100 = 0; _i100 < _list98.size; ++_i100)
                   {
-                    _elem91 = new ProcessLiveness();
-                    _elem91.read(iprot);
-                    struct.processes.add(_elem91);
+                    _elem99 = new ProcessLiveness();
+                    _elem99.read(iprot);
+                    struct.processes.add(_elem99);
                   }
                   iprot.readListEnd();
                 }
@@ -1502,14 +1502,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 5: // ATTACHED
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list93 = iprot.readListBegin();
-                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list93.size);
-                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem94;
-                  for (int _i95 = 0; _i95 < _list93.size; ++_i95)
+                  org.apache.thrift.protocol.TList _list101 = iprot.readListBegin();
+                  struct.attached = new java.util.ArrayList<ProcessLiveness>(_list101.size);
+                  @org.apache.thrift.annotation.Nullable ProcessLiveness _elem102;
+                  for (int _i103 = 0; _i103 < _list101.size; ++_i103)
                   {
-                    _elem94 = new ProcessLiveness();
-                    _elem94.read(iprot);
-                    struct.attached.add(_elem94);
+                    _elem102 = new ProcessLiveness();
+                    _elem102.read(iprot);
+                    struct.attached.add(_elem102);
                   }
                   iprot.readListEnd();
                 }
@@ -1521,15 +1521,15 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 6: // RUNS
               if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
                 {
-                  org.apache.thrift.protocol.TMap _map96 = iprot.readMapBegin();
-                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map96.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _key97;
-                  int _val98;
-                  for (int _i99 = 0; _i99 < _map96.size; ++_i99)
+                  org.apache.thrift.protocol.TMap _map104 = iprot.readMapBegin();
+                  struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map104.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _key105;
+                  int _val106;
+                  for (int _i107 = 0; _i107 < _map104.size; ++_i107)
                   {
-                    _key97 = iprot.readString();
-                    _val98 = iprot.readI32();
-                    struct.runs.put(_key97, _val98);
+                    _key105 = iprot.readString();
+                    _val106 = iprot.readI32();
+                    struct.runs.put(_key105, _val106);
                   }
                   iprot.readMapEnd();
                 }
@@ -1566,14 +1566,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 10: // WAITING
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list100 = iprot.readListBegin();
-                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list100.size);
-                  @org.apache.thrift.annotation.Nullable WaitingStart _elem101;
-                  for (int _i102 = 0; _i102 < _list100.size; ++_i102)
+                  org.apache.thrift.protocol.TList _list108 = iprot.readListBegin();
+                  struct.waiting = new java.util.ArrayList<WaitingStart>(_list108.size);
+                  @org.apache.thrift.annotation.Nullable WaitingStart _elem109;
+                  for (int _i110 = 0; _i110 < _list108.size; ++_i110)
                   {
-                    _elem101 = new WaitingStart();
-                    _elem101.read(iprot);
-                    struct.waiting.add(_elem101);
+                    _elem109 = new WaitingStart();
+                    _elem109.read(iprot);
+                    struct.waiting.add(_elem109);
                   }
                   iprot.readListEnd();
                 }
@@ -1585,13 +1585,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 11: // CPU_SAMPLES
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list103 = iprot.readListBegin();
-                  struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list103.size);
-                  short _elem104;
-                  for (int _i105 = 0; _i105 < _list103.size; ++_i105)
+                  org.apache.thrift.protocol.TList _list111 = iprot.readListBegin();
+                  struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list111.size);
+                  short _elem112;
+                  for (int _i113 = 0; _i113 < _list111.size; ++_i113)
                   {
-                    _elem104 = iprot.readI16();
-                    struct.cpuSamples.add(_elem104);
+                    _elem112 = iprot.readI16();
+                    struct.cpuSamples.add(_elem112);
                   }
                   iprot.readListEnd();
                 }
@@ -1611,13 +1611,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             case 13: // GUESTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list106 = iprot.readListBegin();
-                  struct.guests = new java.util.ArrayList<java.lang.String>(_list106.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem107;
-                  for (int _i108 = 0; _i108 < _list106.size; ++_i108)
+                  org.apache.thrift.protocol.TList _list114 = iprot.readListBegin();
+                  struct.guests = new java.util.ArrayList<java.lang.String>(_list114.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem115;
+                  for (int _i116 = 0; _i116 < _list114.size; ++_i116)
                   {
-                    _elem107 = iprot.readString();
-                    struct.guests.add(_elem107);
+                    _elem115 = iprot.readString();
+                    struct.guests.add(_elem115);
                   }
                   iprot.readListEnd();
                 }
@@ -1665,9 +1665,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-          for (ProcessLiveness _iter109 : struct.processes)
+          for (ProcessLiveness _iter117 : struct.processes)
           {
-            _iter109.write(oprot);
+            _iter117.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -1678,9 +1678,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter110 : struct.attached)
+            for (ProcessLiveness _iter118 : struct.attached)
             {
-              _iter110.write(oprot);
+              _iter118.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1692,10 +1692,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter111 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter119 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter111.getKey());
-              oprot.writeI32(_iter111.getValue());
+              oprot.writeString(_iter119.getKey());
+              oprot.writeI32(_iter119.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1724,9 +1724,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter112 : struct.waiting)
+            for (WaitingStart _iter120 : struct.waiting)
             {
-              _iter112.write(oprot);
+              _iter120.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1738,9 +1738,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(CPU_SAMPLES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I16, struct.cpuSamples.size()));
-            for (short _iter113 : struct.cpuSamples)
+            for (short _iter121 : struct.cpuSamples)
             {
-              oprot.writeI16(_iter113);
+              oprot.writeI16(_iter121);
             }
             oprot.writeListEnd();
           }
@@ -1757,9 +1757,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(GUESTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.guests.size()));
-            for (java.lang.String _iter114 : struct.guests)
+            for (java.lang.String _iter122 : struct.guests)
             {
-              oprot.writeString(_iter114);
+              oprot.writeString(_iter122);
             }
             oprot.writeListEnd();
           }
@@ -1789,9 +1789,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       struct.load.write(oprot);
       {
         oprot.writeI32(struct.processes.size());
-        for (ProcessLiveness _iter115 : struct.processes)
+        for (ProcessLiveness _iter123 : struct.processes)
         {
-          _iter115.write(oprot);
+          _iter123.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -1826,19 +1826,19 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter116 : struct.attached)
+          for (ProcessLiveness _iter124 : struct.attached)
           {
-            _iter116.write(oprot);
+            _iter124.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter117 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter125 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter117.getKey());
-            oprot.writeI32(_iter117.getValue());
+            oprot.writeString(_iter125.getKey());
+            oprot.writeI32(_iter125.getValue());
           }
         }
       }
@@ -1854,18 +1854,18 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter118 : struct.waiting)
+          for (WaitingStart _iter126 : struct.waiting)
           {
-            _iter118.write(oprot);
+            _iter126.write(oprot);
           }
         }
       }
       if (struct.isSetCpuSamples()) {
         {
           oprot.writeI32(struct.cpuSamples.size());
-          for (short _iter119 : struct.cpuSamples)
+          for (short _iter127 : struct.cpuSamples)
           {
-            oprot.writeI16(_iter119);
+            oprot.writeI16(_iter127);
           }
         }
       }
@@ -1875,9 +1875,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetGuests()) {
         {
           oprot.writeI32(struct.guests.size());
-          for (java.lang.String _iter120 : struct.guests)
+          for (java.lang.String _iter128 : struct.guests)
           {
-            oprot.writeString(_iter120);
+            oprot.writeString(_iter128);
           }
         }
       }
@@ -1896,43 +1896,43 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         struct.load.read(iprot);
         struct.setLoadIsSet(true);
         {
-          org.apache.thrift.protocol.TList _list121 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list121.size);
-          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem122;
-          for (int _i123 = 0; _i123 < _list121.size; ++_i123)
+          org.apache.thrift.protocol.TList _list129 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list129.size);
+          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem130;
+          for (int _i131 = 0; _i131 < _list129.size; ++_i131)
           {
-            _elem122 = new ProcessLiveness();
-            _elem122.read(iprot);
-            struct.processes.add(_elem122);
+            _elem130 = new ProcessLiveness();
+            _elem130.read(iprot);
+            struct.processes.add(_elem130);
           }
         }
         struct.setProcessesIsSet(true);
         java.util.BitSet incoming = iprot.readBitSet(9);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list124 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list124.size);
-            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem125;
-            for (int _i126 = 0; _i126 < _list124.size; ++_i126)
+            org.apache.thrift.protocol.TList _list132 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.attached = new java.util.ArrayList<ProcessLiveness>(_list132.size);
+            @org.apache.thrift.annotation.Nullable ProcessLiveness _elem133;
+            for (int _i134 = 0; _i134 < _list132.size; ++_i134)
             {
-              _elem125 = new ProcessLiveness();
-              _elem125.read(iprot);
-              struct.attached.add(_elem125);
+              _elem133 = new ProcessLiveness();
+              _elem133.read(iprot);
+              struct.attached.add(_elem133);
             }
           }
           struct.setAttachedIsSet(true);
         }
         if (incoming.get(1)) {
           {
-            org.apache.thrift.protocol.TMap _map127 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map127.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _key128;
-            int _val129;
-            for (int _i130 = 0; _i130 < _map127.size; ++_i130)
+            org.apache.thrift.protocol.TMap _map135 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+            struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map135.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _key136;
+            int _val137;
+            for (int _i138 = 0; _i138 < _map135.size; ++_i138)
             {
-              _key128 = iprot.readString();
-              _val129 = iprot.readI32();
-              struct.runs.put(_key128, _val129);
+              _key136 = iprot.readString();
+              _val137 = iprot.readI32();
+              struct.runs.put(_key136, _val137);
             }
           }
           struct.setRunsIsSet(true);
@@ -1952,27 +1952,27 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         }
         if (incoming.get(5)) {
           {
-            org.apache.thrift.protocol.TList _list131 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.waiting = new java.util.ArrayList<WaitingStart>(_list131.size);
-            @org.apache.thrift.annotation.Nullable WaitingStart _elem132;
-            for (int _i133 = 0; _i133 < _list131.size; ++_i133)
+            org.apache.thrift.protocol.TList _list139 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.waiting = new java.util.ArrayList<WaitingStart>(_list139.size);
+            @org.apache.thrift.annotation.Nullable WaitingStart _elem140;
+            for (int _i141 = 0; _i141 < _list139.size; ++_i141)
             {
-              _elem132 = new WaitingStart();
-              _elem132.read(iprot);
-              struct.waiting.add(_elem132);
+              _elem140 = new WaitingStart();
+              _elem140.read(iprot);
+              struct.waiting.add(_elem140);
             }
           }
           struct.setWaitingIsSet(true);
         }
         if (incoming.get(6)) {
           {
-            org.apache.thrift.protocol.TList _list134 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
-            struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list134.size);
-            short _elem135;
-            for (int _i136 = 0; _i136 < _list134.size; ++_i136)
+            org.apache.thrift.protocol.TList _list142 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
+            struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list142.size);
+            short _elem143;
+            for (int _i144 = 0; _i144 < _list142.size; ++_i144)
             {
-              _elem135 = iprot.readI16();
-              struct.cpuSamples.add(_elem135);
+              _elem143 = iprot.readI16();
+              struct.cpuSamples.add(_elem143);
             }
           }
           struct.setCpuSamplesIsSet(true);
@@ -1983,13 +1983,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         }
         if (incoming.get(8)) {
           {
-            org.apache.thrift.protocol.TList _list137 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.guests = new java.util.ArrayList<java.lang.String>(_list137.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem138;
-            for (int _i139 = 0; _i139 < _list137.size; ++_i139)
+            org.apache.thrift.protocol.TList _list145 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.guests = new java.util.ArrayList<java.lang.String>(_list145.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem146;
+            for (int _i147 = 0; _i147 < _list145.size; ++_i147)
             {
-              _elem138 = iprot.readString();
-              struct.guests.add(_elem138);
+              _elem146 = iprot.readString();
+              struct.guests.add(_elem146);
             }
           }
           struct.setGuestsIsSet(true);

@@ -29,10 +29,12 @@ public final class ComparedSettings {
 
   private final SettingReader reader;
   private final Path home;
+  private final String eventRange;
 
   public ComparedSettings(ZeppelinConfiguration configuration) {
     this.reader = new SettingReader(configuration);
     this.home = Path.of(configuration.getAbsoluteDir("."));
+    this.eventRange = configuration.getZeppelinServerRPCPortRange();
   }
 
   /** Returns the values by name; empty for a setting with its default value. */
@@ -40,6 +42,12 @@ public final class ComparedSettings {
     Map<String, String> values = new TreeMap<>();
     NAMES.forEach(name -> values.put(name, reader.text(name, "")));
     return values;
+  }
+
+  /** The range of Zeppelin's event port. Newer releases also have a setting for a single port. */
+  public String eventPorts() {
+    String port = reader.text("zeppelin.server.rpc.port", "");
+    return port.isEmpty() ? eventRange : port + ":" + port;
   }
 
   /** The directory that has one directory for each interpreter. */

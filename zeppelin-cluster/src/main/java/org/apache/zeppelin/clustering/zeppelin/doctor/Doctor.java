@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -100,7 +101,7 @@ public final class Doctor {
               .read(Releases.presentVersion(), Path.of(configuration.getShiroPath()));
       if (check) {
         new OwnChecks(findings).addresses(facts.addresses);
-        ports(settings, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
+        ports(settings, compared, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
             .lines()
             .map(line -> new Gson().fromJson(line, Facts.class))
@@ -160,10 +161,14 @@ public final class Doctor {
     }
   }
 
-  private void ports(ClusterSettings settings, PeerChecks peers) throws IOException {
+  private void ports(ClusterSettings settings, ComparedSettings compared, PeerChecks peers)
+      throws IOException {
     OwnChecks own = new OwnChecks(findings);
     int offset = settings.servicePort() - Membership.port(settings.self());
     String scheme = settings.zeppelin().useSsl() ? "https://" : "http://";
+    Optional<String> processPorts =
+        Optional.of(settings.zeppelin().getInterpreterPortRange())
+            .filter(any -> settings.zeppelin().getRunMode() != ZeppelinConfiguration.RUN_MODE.K8S);
     for (String server : settings.servers()) {
       String host = Membership.host(server);
       if (server.equals(settings.self())) {
@@ -171,6 +176,14 @@ public final class Doctor {
         own.port(probe, settings.bind(), settings.servicePort());
       } else if (settings.resolvedServers().contains(server)) {
         peers.ports(host, Membership.port(server), Membership.port(server) + offset);
+        if (!new Machine(settings.ownHost()).has(host)) {
+          peers.takeover(
+              host,
+              Membership.port(server),
+              settings.webPort(),
+              compared.eventPorts(),
+              processPorts);
+        }
         peers.clock(scheme + host + ":" + settings.webPort());
       }
     }

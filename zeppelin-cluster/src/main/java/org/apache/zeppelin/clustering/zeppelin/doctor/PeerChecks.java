@@ -4,12 +4,16 @@ package org.apache.zeppelin.clustering.zeppelin.doctor;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URL;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.apache.zeppelin.clustering.probe.PortRange;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 
@@ -23,6 +27,8 @@ final class PeerChecks {
 
   private static final String FIREWALL =
       "Allow connections from this machine to this port in the firewalls, and check the address";
+
+  private static final String NO_TAKEOVER = ", so a takeover of interpreter processes would fail";
 
   private final Probe probe;
   private final Optional<ClusterTls> tls;
@@ -55,6 +61,66 @@ final class PeerChecks {
     report(service, host + ":" + servicePort);
     if (service == Probe.Outcome.ANSWERS && tls.isPresent()) {
       handshake(tls.get(), host, servicePort);
+    }
+  }
+
+  /**
+   * Checks the ports that only a takeover uses. Assumes that all servers have the same ranges.
+   *
+   * @param events the range of Zeppelin's event port
+   * @param processes the range of the interpreter processes; empty if they run in pods
+   */
+  void takeover(String host, int raftPort, int webPort, String events, Optional<String> processes)
+      throws IOException {
+    if (probe.probe(host, raftPort) == Probe.Outcome.SILENT) {
+      // Already reported.
+      return;
+    }
+    // Zeppelin takes the first free port, before it opens its web port.
+    if (passes(host, PortRange.EVENTS, events)
+        && probe.probe(host, webPort) == Probe.Outcome.ANSWERS) {
+      PortRange.of(events)
+          .filter(
+              range ->
+                  IntStream.rangeClosed(range.first(), range.last())
+                      .allMatch(port -> probe.probe(host, port) == Probe.Outcome.REFUSED))
+          .ifPresent(
+              any ->
+                  findings.problem(
+                      host + " refuses all ports of " + PortRange.EVENTS + NO_TAKEOVER,
+                      PortRange.OPEN));
+    }
+    if (processes.isPresent()) {
+      passes(host, PortRange.PROCESSES, processes.get());
+    }
+  }
+
+  /** A machine refuses a connection to an unused port, unless a firewall drops the packets. */
+  private boolean passes(String host, String setting, String value) throws IOException {
+    Optional<PortRange> range = PortRange.of(value);
+    for (int port :
+        range.isPresent() ? List.of(range.get().first(), range.get().last()) : List.of(anyPort())) {
+      if (probe.probe(host, port) == Probe.Outcome.SILENT) {
+        findings.problem(
+            host
+                + ":"
+                + port
+                + " does not answer ("
+                + setting
+                + (range.isPresent() ? "" : " has no bounds")
+                + ")"
+                + NO_TAKEOVER,
+            PortRange.OPEN);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** One of the ports that Zeppelin gets from the system if no range is set. */
+  private static int anyPort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0)) {
+      return socket.getLocalPort();
     }
   }
 

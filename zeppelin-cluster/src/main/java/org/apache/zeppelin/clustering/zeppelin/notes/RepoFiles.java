@@ -78,6 +78,15 @@ public final class RepoFiles implements FileStore {
     return !storages.isEmpty() && directories.keySet().containsAll(storages);
   }
 
+  /**
+   * Asks each remote storage for a note that does not exist, and returns when all have answered.
+   */
+  public void askRemote() {
+    storages.stream()
+        .filter(storage -> !directories.containsKey(storage))
+        .forEach(storage -> exists(storage, "CHECK", "/zeppelin-cluster-check"));
+  }
+
   /** Returns the file of a note in a storage that is a directory of this machine. */
   public Path file(NotebookRepo storage, String noteId, String path) throws IOException {
     String name = storage.buildNoteFileName(noteId, path);

@@ -173,4 +173,28 @@ public class ChecksTest {
     folder.newFile("README");
     assertEquals(Set.of("md"), FactReader.names(folder.getRoot().toPath()));
   }
+
+  private void takeover(Set<Integer> listening, Outcome others, String events, String processes)
+      throws Exception {
+    peers((host, port) -> listening.contains(port) ? Outcome.ANSWERS : others, 0)
+        .takeover("b", 6000, 8080, events, Optional.of(processes));
+  }
+
+  @Test
+  public void aFirewallIsFoundWithoutRangesOfPorts() throws Exception {
+    takeover(Set.of(6000, 8080), Outcome.REFUSED, ":", ":");
+    expect();
+    takeover(Set.of(6000, 8080), Outcome.SILENT, ":", ":");
+    expect("server.rpc.portRange has no bounds", "interpreter.rpc.portRange has no bounds");
+  }
+
+  @Test
+  public void bothRangesOfPortsMustBeOpen() throws Exception {
+    takeover(Set.of(), Outcome.REFUSED, "7001:7001", "7002:7199");
+    takeover(Set.of(6000, 7001, 8080), Outcome.REFUSED, "7001:7001", "7002:7199");
+    expect();
+    takeover(Set.of(6000, 8080), Outcome.REFUSED, "7001:7001", "7002:7199");
+    takeover(Set.of(6000, 7001, 7002, 8080), Outcome.SILENT, "7001:7001", "7002:7199");
+    expect("b refuses all ports", "b:7199 does not answer");
+  }
 }
