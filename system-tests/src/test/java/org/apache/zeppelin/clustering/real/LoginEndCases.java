@@ -116,8 +116,7 @@ public class LoginEndCases {
     // servers.
     for (int server = 1; server <= SERVERS; server++) {
       SHARED.awaitStatus(cat, server, LoginServers.REDIRECTED_TO_LOGIN);
-      String url = cluster.url(server);
-      cluster.await("the end of the token", () -> ofCat.status(url, "/notebook"), s -> s == 401);
+      assertEquals(server == 2 ? 401 : 200, ofCat.status(cluster.url(server), "/notebook"));
       try (Browser old = cat.browser(cluster.url(server))) {
         hears(old, "LIST_NOTES", "SESSION_LOGOUT");
         assertTrue(old.heard("NOTES_INFO").isEmpty());
@@ -126,6 +125,8 @@ public class LoginEndCases {
     String log = Files.readString(file(2, "logs/zeppelin.log"), StandardCharsets.UTF_8);
     assertEquals(2, log.split("Logins ended: ", -1).length);
     assertTrue(log.contains("users=[cat]"));
+    // Ends the warning about the account, for the other tests of these servers.
+    Visitor.expect(200, ofCat.send("DELETE", cluster.url(1), "/cluster/tokens/" + ofCat.id, ""));
   }
 
   @Test

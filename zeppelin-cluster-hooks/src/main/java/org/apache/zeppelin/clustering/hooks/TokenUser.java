@@ -10,6 +10,9 @@ public final class TokenUser {
   /** Begins each token, and distinguishes it from the bearer tokens of a realm. */
   public static final String PREFIX = "zct_";
 
+  /** Carries a token if a proxy uses the header Authorization for its own login. */
+  public static final String HEADER = "X-Zeppelin-Token";
+
   private final String tokenId;
   private final String name;
   private final PrincipalCollection principals;

@@ -110,13 +110,14 @@ final class TokenFilter extends AbstractFilter {
       throws IOException, ServletException {
     HttpServletRequest http = (HttpServletRequest) request;
     Matcher header = HEADER.matcher(String.valueOf(http.getHeader("Authorization")));
-    if (!header.matches()) {
+    String token = header.matches() ? header.group(1) : http.getHeader(TokenUser.HEADER);
+    if (token == null || token.isBlank()) {
       chain.doFilter(request, response);
       return;
     }
     Optional<TokenUser> user;
     try {
-      user = logins.userOfToken(header.group(1));
+      user = logins.userOfToken(token.replaceFirst("^(?i:Bearer) +", ""));
     } catch (IOException e) {
       refuse(response, Status.SERVICE_UNAVAILABLE, e.getMessage());
       return;
@@ -128,7 +129,8 @@ final class TokenFilter extends AbstractFilter {
       refuse(
           response,
           Status.UNAUTHORIZED,
-          "The API token is unknown, revoked or expired. Log in and create another one");
+          "The API token is unknown, revoked or expired. Log in and create another one. If other"
+              + " servers accept the token, this one lacks the account of its user");
       return;
     }
     audit.tokenAccepted(user.get());

@@ -216,7 +216,7 @@ public final class ApiTokens {
         entries.latestUnder(Keys.TOKEN_PREFIX).stream()
             .filter(entry -> id(entry.getKey()).equals(id) && ofUser.test(shown(entry).user))
             .collect(Collectors.toList());
-    entries.removeAll(found);
+    users.revoke(found);
     return !found.isEmpty();
   }
 
@@ -241,7 +241,7 @@ public final class ApiTokens {
     return Keys.TOKEN_PREFIX + HEX.encode(KeyDigest.sha256(secret));
   }
 
-  private static String id(String key) {
+  static String id(String key) {
     return key.substring(Keys.TOKEN_PREFIX.length(), Keys.TOKEN_PREFIX.length() + ID_CHARS);
   }
 }

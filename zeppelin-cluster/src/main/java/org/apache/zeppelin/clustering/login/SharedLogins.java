@@ -55,7 +55,8 @@ public final class SharedLogins {
       BooleanSupplier isCallback) {
     this.wallClockMillis = wallClockMillis;
     LoginEntries entries = new LoginEntries(metadata, retryingWriter, settings, nanoTicker);
-    this.users = new UserLogins(entries, settings, naming, accounts);
+    this.users =
+        new UserLogins(entries, new TokenRefusals(metadata, entries), settings, naming, accounts);
     this.former = new FormerLogins(entries, users);
     this.sessions =
         new SharedSessions(
@@ -180,5 +181,6 @@ public final class SharedLogins {
     users.configured();
     tickets.sweep();
     former.sweep();
+    users.sweepTokens();
   }
 }

@@ -25,13 +25,14 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Manages all logins of a user on all servers. They end together when the account is removed or an
- * administrator ends them, and so do the user's API tokens. The number of logins per user is
- * limited.
+ * administrator ends them, and so do the user's API tokens, subject to {@link TokenRefusals}. The
+ * number of logins per user is limited.
  *
  * <p>Thread safe. Methods fail with {@link MetadataException} if there is no majority.
  */
@@ -46,6 +47,7 @@ final class UserLogins {
           .thenComparing(Entry::getKey);
 
   private final LoginEntries entries;
+  private final TokenRefusals refusals;
   private final LoginSettings settings;
   private final UnaryOperator<String> naming;
   private final Function<LoginPrincipal, Account> accounts;
@@ -73,10 +75,12 @@ final class UserLogins {
    */
   UserLogins(
       LoginEntries entries,
+      TokenRefusals refusals,
       LoginSettings settings,
       UnaryOperator<String> naming,
       Function<LoginPrincipal, Account> accounts) {
     this.entries = entries;
+    this.refusals = refusals;
     this.settings = settings;
     this.naming = naming;
     this.accounts = accounts;
@@ -142,8 +146,11 @@ final class UserLogins {
   }
 
   private boolean isRemoved(Entry entry) {
+    // The server that has issued a newer token may have lost the account since.
+    long since =
+        entry.getValue().isSetToken() && refusals.isRefusedSomewhere(entry) ? 0 : entry.getEpoch();
     return principals(entry).stream()
-        .allMatch(principal -> isRemoved(accounts.apply(principal), entry.getEpoch()));
+        .allMatch(principal -> isRemoved(accounts.apply(principal), since));
   }
 
   /**
@@ -170,8 +177,34 @@ final class UserLogins {
     }
   }
 
+  /** Compares the accounts of this server with those that other servers lack. */
+  void sweepTokens() {
+    refusals.sweep(this::isRemoved);
+  }
+
   private void endRemoved() {
-    List<Entry> gone = knownLoginsAndTokens().filter(this::isRemoved).collect(Collectors.toList());
+    endRemovedLogins();
+    entries.knownUnder(Keys.TOKEN_PREFIX).stream()
+        .filter(this::isRemoved)
+        .forEach(token -> refusals.refuse(token, userOf(principals(token))));
+  }
+
+  /** Logs first: without a majority, the deletion fails here and is committed later. */
+  void revoke(List<Entry> tokens) {
+    for (Entry token : tokens) {
+      LOGGER.info(
+          "API token revoked token={} user={}",
+          ApiTokens.id(token.getKey()),
+          Words.printable(userOf(principals(token))));
+    }
+    entries.removeAll(tokens);
+  }
+
+  private void endRemovedLogins() {
+    List<Entry> gone =
+        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
+            .filter(this::isRemoved)
+            .collect(Collectors.toList());
     if (!gone.isEmpty()) {
       Set<String> users =
           gone.stream()
@@ -202,7 +235,7 @@ final class UserLogins {
     }
     // After the logins, which could create further tokens until they have ended.
     List<Entry> tokens = latestOf(user, Keys.TOKEN_PREFIX);
-    entries.removeAll(tokens);
+    revoke(tokens);
     LOGGER.info(
         "Logins ended by an administrator user={} logins={} tokens={}", user, ended, tokens.size());
     return ended + tokens.size();

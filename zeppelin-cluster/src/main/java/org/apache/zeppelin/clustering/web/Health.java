@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.DiskState;
@@ -86,6 +88,37 @@ final class Health {
         "Stop the servers with the other data, move their zeppelin.cluster.dir aside, and start them"
             + " with the zeppelin.cluster.addr of the cluster that you keep.",
         "If that cluster has lost its majority, run 'zeppelin-cluster recover' on a survivor first.");
+  }
+
+  /**
+   * Only the steps name users, because only administrators see the steps.
+   *
+   * @param lacking the users with API tokens whose accounts a server lacks, by its id
+   * @param names names of the members in sentences, by id
+   */
+  static List<Statement> accounts(Map<String, Set<String>> lacking, Map<String, String> names) {
+    List<Statement> statements = new ArrayList<>();
+    lacking.forEach(
+        (id, users) -> {
+          String server = names.get(id);
+          if (server != null) {
+            statements.add(
+                Statement.of(
+                    Level.WARNING,
+                    server
+                        + " lacks "
+                        + Words.count(users.size(), "account")
+                        + " that other servers have.",
+                    "API tokens of these users fail on " + server + ".",
+                    "Compare shiro.ini on all servers. "
+                        + server
+                        + " lacks: "
+                        + String.join(", ", users)
+                        + ".",
+                    "Restart each server whose file you change. When all lack an account, its tokens are deleted."));
+          }
+        });
+    return statements;
   }
 
   /** Names no note, because all users see these statements. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
 /**
@@ -56,6 +57,12 @@ final class JsonBody {
       values.put(field.getKey(), gson.fromJson(field.getValue(), Object.class));
     }
     return values;
+  }
+
+  Set<String> fieldNames() {
+    Set<String> names = new TreeSet<>();
+    fields.entrySet().forEach(field -> names.add(field.getKey()));
+    return names;
   }
 
   String text(String field, String otherwise) {

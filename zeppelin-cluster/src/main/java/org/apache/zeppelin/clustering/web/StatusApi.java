@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -182,6 +183,7 @@ public final class StatusApi {
     Map<String, String> members = new HashMap<>(names);
     members.keySet().removeIf(id -> !raft.members().contains(id));
     List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
+    further.addAll(Health.accounts(TokenRefusals.usersByServer(status.metadata()), members));
     further.addAll(Health.lateRuns(lateRuns.get()));
     Map<String, String> online = new HashMap<>(members);
     online.keySet().removeIf(id -> status.metadata().get(Keys.server(id)).isEmpty());

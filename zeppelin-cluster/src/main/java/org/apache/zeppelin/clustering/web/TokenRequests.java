@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.web;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -65,6 +66,14 @@ public final class TokenRequests {
     }
     if (ApiTokens.isTokenRequest()) {
       return Outcome.forbidden("An API token cannot create another one. Log in instead");
+    }
+    Set<String> unknown = body.fieldNames();
+    unknown.removeAll(Set.of("name", "days"));
+    if (!unknown.isEmpty()) {
+      throw new IllegalArgumentException(
+          "Unknown field '"
+              + String.join("', '", unknown)
+              + "': send only name and days. A token has all rights of the login that creates it");
     }
     try {
       ApiTokens.Created created = tokens.get().create(body.text("name", ""), days(body));

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.when;
 
 import java.security.Principal;
 import java.util.HashMap;
@@ -23,7 +24,9 @@ import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
@@ -40,24 +43,35 @@ public class ApiTokensTest {
 
   private static final String LOGIN = Keys.login("of-ann");
 
+  private static final MetadataStatus STATUS =
+      new MetadataStatus(
+          Optional.empty(),
+          1,
+          false,
+          Membership.of(List.of("a:1", "b:1"), List.of()),
+          List.of(),
+          List.of());
+
   private final MemoryLog log = new MemoryLog();
   private final Map<String, Account> accounts = new HashMap<>();
   private final AtomicLong nanos = new AtomicLong();
-  private final SharedLogins first = server();
-  private final SharedLogins second = server();
+  private final SharedLogins first = server("a:1", accounts);
+  private final SharedLogins second = server("b:1", accounts);
   private long now = 1_000;
 
   /** Runs once, when a server reads its wall clock. */
   private Runnable meanwhile = () -> {};
 
-  private SharedLogins server() {
+  private SharedLogins server(String id, Map<String, Account> known) {
     Metadata metadata = log.server(true);
+    when(metadata.serverId()).thenReturn(id);
+    when(metadata.status()).thenReturn(STATUS);
     return new SharedLogins(
         metadata,
         (key, commands) -> metadata.commit(commands),
         new LoginSettings(0, 60_000, 0, 4_000, 0, 9, 1, 1, 1, 2, 40),
         name -> name.toLowerCase(Locale.ROOT),
-        principal -> accounts.getOrDefault(principal.getName(), Account.PRESENT),
+        principal -> known.getOrDefault(principal.getName(), Account.PRESENT),
         nanos::incrementAndGet,
         this::wallClock,
         () -> false,
@@ -193,6 +207,7 @@ public class ApiTokensTest {
     assertTrue(works(bob));
     accounts.put("bob", Account.ABSENT);
     assertFalse(works(bob));
+    sweep(first);
     accounts.clear();
     assertFalse(works(ann) || works(bob));
   }
@@ -210,6 +225,7 @@ public class ApiTokensTest {
         List.of(EntryCommands.set(Keys.RESTORED, 0, EntryValue.lock(new LockEntry("1", "")))));
     assertFalse(works(ann));
     assertTrue(works(cat));
+    sweep(first);
     assertEquals(1, stored());
   }
 
@@ -266,5 +282,45 @@ public class ApiTokensTest {
       assertThrows(
           IllegalArgumentException.class, () -> create("ann", null, "ci", OptionalInt.of(days)));
     }
+  }
+
+  private static void sweep(SharedLogins server) {
+    // Applies the log.
+    server.tokens().list(user -> true);
+    server.sweep();
+  }
+
+  @Test
+  public void oneOutdatedServerRefusesATokenUntilItHasTheAccount() {
+    raise(Format.RECORDS);
+    Created created = create("ann");
+    SharedLogins outdated = server("a:1", Map.of("ann", Account.ABSENT_AT_START));
+    assertEquals(Optional.empty(), outdated.tokens().userOf(created.secret));
+    long index = log.state().index();
+    sweep(outdated);
+    sweep(second);
+    assertEquals(index, log.state().index());
+    assertTrue(works(created));
+    assertEquals(Map.of("a:1", Set.of("ann")), TokenRefusals.usersByServer(log.state()));
+
+    SharedLogins repaired = server("a:1", Map.of());
+    sweep(repaired);
+    assertTrue(repaired.tokens().userOf(created.secret).isPresent());
+    assertEquals(Map.of(), TokenRefusals.usersByServer(log.state()));
+  }
+
+  @Test
+  public void aTokenFromTheMiddleOfARollingRemovalEndsWithTheLastRestart() {
+    raise(Format.RECORDS);
+    Map<String, Account> without = Map.of("ann", Account.ABSENT_AT_START);
+    SharedLogins early = server("b:1", without);
+    sweep(early);
+    create("ann");
+    sweep(server("a:1", without));
+    assertEquals(1, stored());
+    sweep(early);
+    assertEquals(0, stored());
+    sweep(early);
+    assertEquals(List.of(), log.state().list(Keys.LOCK_PREFIX));
   }
 }

@@ -11,6 +11,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
@@ -20,6 +22,9 @@ import org.apache.zeppelin.clustering.hooks.TokenUser;
 public final class Login {
 
   private static final String COOKIE = "cookie:";
+  private static final Pattern TOKEN_AND_PROXY =
+      Pattern.compile(
+          "(" + TokenUser.PREFIX + "\\w+)\\s*\\n(?i:(cookie)|authorization): *([ -~]+)");
   private static final Set<PosixFilePermission> OWNER =
       EnumSet.of(
           PosixFilePermission.OWNER_READ,
@@ -30,8 +35,14 @@ public final class Login {
   private final String password;
   private final String cookie;
   private final String token;
+  private final String authorization;
 
   private Login(String user, String password, String cookie, String token) {
+    this(user, password, cookie, token, "Bearer " + token);
+  }
+
+  private Login(String user, String password, String cookie, String token, String authorization) {
+    this.authorization = authorization;
     this.user = user;
     this.password = password;
     this.cookie = cookie;
@@ -45,6 +56,7 @@ public final class Login {
 
   /**
    * Reads a file with the line {@code user:password}, an API token, or {@code Cookie: name=value}.
+   * The header Cookie or Authorization for a proxy can follow a token.
    *
    * @throws CommandException if the file is missing or has another format, or if other users can
    *     read it
@@ -73,6 +85,12 @@ public final class Login {
   private static Login parse(Path file, String line) throws CommandException {
     if (line.matches(TokenUser.PREFIX + "\\w+")) {
       return new Login("", "", "", line);
+    }
+    Matcher both = TOKEN_AND_PROXY.matcher(line);
+    if (both.matches()) {
+      return both.group(2) == null
+          ? new Login("", "", "", both.group(1), both.group(3))
+          : new Login("", "", both.group(3), both.group(1));
     }
     int colon = line.indexOf(':');
     if (colon <= 0 || line.lines().count() != 1) {
@@ -105,5 +123,10 @@ public final class Login {
   /** The API token; empty if there is none. */
   String token() {
     return token;
+  }
+
+  /** The content of the HTTP header {@code Authorization}, if there is a token. */
+  String authorization() {
+    return authorization;
   }
 }

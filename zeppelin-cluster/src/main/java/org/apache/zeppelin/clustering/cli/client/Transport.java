@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
  * Sends requests to one server, and logs in when the server asks for it. If logins are valid on all
@@ -43,17 +44,25 @@ final class Transport {
       throws IOException, InterruptedException, CommandException {
     HttpResponse<String> response = http(server, method, path, body, timeout);
     if (asksForLogin(response) && !login.token().isEmpty()) {
-      throw new CommandException(
-          ExitStatus.NOT_PERMITTED,
-          server
-              + " rejects the API token: it is unknown, revoked or expired, or its user lacks a"
-              + " role. Check the file of --login");
+      throw new CommandException(ExitStatus.NOT_PERMITTED, server + whyNoAccess(response));
     }
     if (asksForLogin(response) && !login.user().isEmpty()) {
       HttpResponse<String> attempt = logIn(server);
       return cannotCheck(attempt) ? attempt : http(server, method, path, body, timeout);
     }
     return response;
+  }
+
+  /** A proxy and Shiro's filters ask for a login with the same status as the check of the token. */
+  private static String whyNoAccess(HttpResponse<String> response) {
+    return response.body().contains("The API token is unknown")
+        ? " rejects the API token: it is unknown, revoked or expired, or this server lacks the"
+            + " account of its user. Check the file of --login"
+        : " asks for a login (HTTP status "
+            + response.statusCode()
+            + "), but has not rejected the API token. Its user lacks a role of [urls] in shiro.ini,"
+            + " or a proxy needs its own login or removes the header "
+            + TokenUser.HEADER;
   }
 
   /** Zeppelin redirects requests without a login to its login page. */
@@ -73,7 +82,8 @@ final class Transport {
       request.header("Content-Type", "application/json");
     }
     if (!login.token().isEmpty()) {
-      request.header("Authorization", "Bearer " + login.token());
+      request.header("Authorization", login.authorization());
+      request.header(TokenUser.HEADER, login.token());
     }
     if (!cookie.isEmpty()) {
       request.header("Cookie", cookie);

@@ -60,6 +60,7 @@ final class BackupMetadata {
           "lock/identity",
           "lock/recovered",
           "lock/report/",
+          "lock/refused-token/",
           "lock/imported/",
           "lock/backup/",
           "lock/mirror",
@@ -168,6 +169,22 @@ final class BackupMetadata {
   static boolean admitsUsers(byte[] clear) {
     String text = new String(clear, StandardCharsets.UTF_8);
     return text.contains('"' + Keys.LOGIN_PREFIX) || text.contains('"' + Keys.TOKEN_PREFIX);
+  }
+
+  /** Returns a result of {@link #decrypted} without its logins and API tokens. */
+  static byte[] withoutLogins(byte[] clear) {
+    StringBuilder rest = new StringBuilder();
+    for (String line : new String(clear, StandardCharsets.UTF_8).lines().toArray(String[]::new)) {
+      JsonObject values = new Gson().fromJson(line, JsonObject.class);
+      values
+          .entrySet()
+          .removeIf(
+              each ->
+                  Stream.of(Keys.LOGIN_PREFIX, Keys.TOKEN_PREFIX)
+                      .anyMatch(each.getKey()::startsWith));
+      rest.append(values).append('\n');
+    }
+    return rest.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns the values in a decrypted line, by key. */
