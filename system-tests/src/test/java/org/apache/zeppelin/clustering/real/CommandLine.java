@@ -57,8 +57,11 @@ final class CommandLine {
   }
 
   /** Restores a backup that lacks nothing to server 1. */
-  static void restore(Path dir, Path backup) throws IOException, InterruptedException {
-    String output = at(dir, 1, 0, "restore", backup.toString());
+  static void restore(Path dir, Path backup, String... options)
+      throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("restore", backup.toString()));
+    arguments.addAll(List.of(options));
+    String output = at(dir, 1, 0, arguments.toArray(new String[0]));
     assertTrue(output, output.contains("The backup is restored.\n"));
   }
 

@@ -215,7 +215,7 @@ public class DrillIT {
     List<String> settings = new ArrayList<>(List.of(more));
     settings.add(KEY);
     CommandLine.configure(dir, notebook, settings);
-    CommandLine.restore(dir, backup);
+    CommandLine.restore(dir, backup, "--logins");
   }
 
   private String manage(RealCluster cluster, int server, String... command) throws Exception {

@@ -52,7 +52,7 @@ public final class Permission {
     return new Permission(names, false);
   }
 
-  static Permission of(PermissionEntry entry) {
+  public static Permission of(PermissionEntry entry) {
     return new Permission(
         Map.of(
             Kind.OWNERS, Set.copyOf(entry.getOwners()),

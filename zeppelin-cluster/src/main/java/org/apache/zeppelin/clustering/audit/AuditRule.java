@@ -88,7 +88,8 @@ public final class AuditRule {
           logged("token.revoke", "DELETE cluster/tokens/{token}"),
           logged("log.read", "GET cluster/(servers|processes)/**/log"),
           logged("cluster.change", "POST cluster/import", "note=id", "path", "dryRun"),
-          logged("cluster.change", "POST cluster/restore", "directory", "only", "replace"),
+          logged(
+              "cluster.change", "POST cluster/restore", "directory", "only", "replace", "dryRun"),
           logged(
               "cluster.change",
               "(POST|PUT|PATCH|DELETE) cluster/**",

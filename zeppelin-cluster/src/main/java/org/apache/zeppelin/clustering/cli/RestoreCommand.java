@@ -2,10 +2,12 @@
 package org.apache.zeppelin.clustering.cli;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Spec;
           + " that runs Zeppelin, while all servers are stopped.",
       "Nothing is deleted. Former data move to folders named .before-restore-TIME.",
       "With --only, adds a removed note or folder to the running cluster instead. BACKUP is then an"
-          + " absolute path on the server at the first address of --url."
+          + " absolute path on the server at the first address of --url. In zeppelin.cluster.backup.dir,"
+          + " the newest backup with the note is used."
     })
 final class RestoreCommand implements Callable<Integer> {
 
@@ -55,6 +58,14 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--replace", description = "with --only: existing notes get their older text")
   private boolean replace;
 
+  @Option(names = "--dry-run", description = "with --only: only show what would change")
+  private boolean dryRun;
+
+  @Option(
+      names = "--logins",
+      description = "also restore logins and API tokens, even those that were ended since")
+  private boolean logins;
+
   @Mixin private ConnectionOptions connection;
 
   @Spec private CommandSpec spec;
@@ -64,10 +75,13 @@ final class RestoreCommand implements Callable<Integer> {
     if (empty == (backup != null)) {
       throw new CommandException(ExitStatus.USAGE, "Specify either BACKUP or --empty");
     }
+    if (logins && (empty || only != null)) {
+      throw new CommandException(ExitStatus.USAGE, "Use --logins without --empty and --only");
+    }
     if (only != null) {
       return restorePart();
     }
-    for (String option : List.of("--replace", "--url", "--login", "--ca")) {
+    for (String option : List.of("--replace", "--dry-run", "--url", "--login", "--ca")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new CommandException(ExitStatus.USAGE, option + " needs --only");
       }
@@ -79,8 +93,17 @@ final class RestoreCommand implements Callable<Integer> {
             : List.of(
                 main,
                 force ? StoppedServer.FORCE : StoppedServer.RESTORE,
-                backup.toAbsolutePath().normalize().toString());
-    return new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());
+                backup.toAbsolutePath().normalize().toString(),
+                String.valueOf(logins));
+    int status = new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());
+    if (status == ExitStatus.OK && !empty && !logins) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println(
+          "Logins and API tokens are not restored. If a cluster needs them, also those that were"
+              + " ended after the backup, repeat the command with --logins.");
+      err.flush();
+    }
+    return status;
   }
 
   private int restorePart() throws CommandException, InterruptedException {
@@ -91,8 +114,18 @@ final class RestoreCommand implements Callable<Integer> {
         Json.object("directory", backup.toString())
             .with("only", only)
             .with("replace", String.valueOf(replace))
-            .with("force", String.valueOf(force));
-    Json answer = connection.client().postToFirst("restore", request, Duration.ofDays(1)).body();
+            .with("force", String.valueOf(force))
+            .with("dryRun", String.valueOf(dryRun));
+    ClusterClient client = connection.client();
+    if (dryRun) {
+      requirePlans(client);
+    }
+    Json answer = client.postToFirst("restore", request, Duration.ofDays(1)).body();
+    PrintWriter err = spec.commandLine().getErr();
+    if (!answer.get("backup").isAbsent()) {
+      err.println(Words.printable("Backup: " + answer.get("backup").text()));
+    }
+    PlanLines.print(answer, err);
     int status = ExitStatus.OK;
     for (Json note : answer.get("notes").items()) {
       String result = note.get("result").text();
@@ -104,9 +137,28 @@ final class RestoreCommand implements Callable<Integer> {
         line += ": The note exists. Use --replace to get its text from the backup";
       }
       say(line);
+      PlanLines.print(note, err);
     }
     answer.get("lacks").items().forEach(lack -> say("The backup lacks: " + lack.text()));
+    if (dryRun) {
+      say("Dry run, nothing was changed.");
+    }
     return status;
+  }
+
+  /** A server of an earlier release would ignore the field dryRun, and restore the notes. */
+  private static void requirePlans(ClusterClient client)
+      throws CommandException, InterruptedException {
+    Json question = Json.object("dryRun", "true");
+    if (!client
+        .postToFirst("import", question, Duration.ofMinutes(2))
+        .body()
+        .get("plans")
+        .isTrue()) {
+      throw new CommandException(
+          ExitStatus.REFUSED,
+          "The server has an earlier release without --dry-run. Complete the upgrade");
+    }
   }
 
   private void say(String line) {

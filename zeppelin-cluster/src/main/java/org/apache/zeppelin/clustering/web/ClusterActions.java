@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.imports.ImportRequest;
+import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
+import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -47,29 +48,17 @@ public final class ClusterActions {
   /** Adds or updates a note from a file. */
   public interface Import {
     /**
-     * @param id of the note; empty for the note with this path
-     * @param permission for a note that is added; empty for those of any new note
-     * @return the id, and as "result" one of added, updated and unchanged
+     * @return the plan, which is executed unless this is a dry run
      * @throws IllegalArgumentException if the file is refused, with a message for the user
      */
-    Map<String, String> run(
-        String id,
-        String path,
-        String text,
-        Optional<Permission> permission,
-        boolean dryRun,
-        String user)
-        throws IOException;
+    Map<String, Object> run(ImportRequest request, String text, boolean dryRun) throws IOException;
 
     /**
-     * Adds the missing notes of a backup, with their revisions.
+     * Does the same for notes of a backup, with their revisions.
      *
-     * @param permissions by note id
-     * @param replace true to give existing notes their text from the backup
-     * @return for each note its id, path and result, and the reason if the result is "failed"
+     * @return for each note its plan, or the result "failed" with its reason
      */
-    List<Map<String, String>> restore(
-        BackupPart part, Function<String, Permission> permissions, boolean replace, String user)
+    List<Map<String, Object>> restore(BackupPart part, List<ImportRequest> requests, boolean dryRun)
         throws IOException;
   }
 
@@ -153,16 +142,43 @@ public final class ClusterActions {
     boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
-      return Outcome.done("", Map.of("backup", true, "maxBytes", maxFileBytes));
+      return Outcome.done("", Map.of("backup", true, "plans", true, "maxBytes", maxFileBytes));
     }
     Optional<JsonBody> saved = body.object("backup");
-    String text = saved.orElse(body).text("text", "");
+    Optional<JsonBody> found = body.object("found");
+    String text = found.or(() -> saved).orElse(body).text("text", "");
     if (text.length() > maxFileBytes) {
       throw new IllegalArgumentException(tooLarge(maxFileBytes));
     }
     Optional<Permission> permission =
         saved.map(each -> permission(each.object("permissions"), user));
-    return Outcome.done("", ready.run(body.text("id", ""), path, text, permission, dry, user));
+    Source source = Source.DEPLOYED;
+    if (found.isPresent()) {
+      source = Source.FOUND;
+    } else if (saved.isPresent()
+        && (saved.get().object("permissions").isPresent() || flag(saved.get(), "copy"))) {
+      source = Source.REPLACING_BACKUP;
+    }
+    ImportRequest request =
+        new ImportRequest(
+            source,
+            format(body, source),
+            body.text("id", ""),
+            path,
+            body.text("formerId", ""),
+            permission,
+            user);
+    return Outcome.done("", ready.run(request, text, dry));
+  }
+
+  private static FileFormat format(JsonBody body, Source source) {
+    String format = body.text("format", "");
+    if (!format.matches(source == Source.FOUND ? "json|ipynb" : "|zpln|json|ipynb")) {
+      throw new IllegalArgumentException("format must be json or ipynb; without found, also zpln");
+    }
+    return format.isEmpty()
+        ? FileFormat.UNKNOWN
+        : FileFormat.valueOf(format.toUpperCase(Locale.ROOT));
   }
 
   /** Like {@link #act}, for {@code POST restore}. */
@@ -170,24 +186,49 @@ public final class ClusterActions {
     Import ready = imports.get();
     JsonBody body = new JsonBody(content);
     Path directory = directory(body);
-    boolean replace = flag(body, "replace");
+    Source source = flag(body, "replace") ? Source.REPLACING_BACKUP : Source.BACKUP;
     boolean force = flag(body, "force");
     if (!Files.isDirectory(directory)) {
       throw new IllegalArgumentException(
           "This server has no directory " + directory + ". Use the server that has the backup");
     }
-    BackupPart part = new BackupPart(directory, body.text("only", ""));
-    List<String> lacks = new ArrayList<>(BackupRestore.faults(directory));
+    BackupPart part = BackupPart.find(directory, body.text("only", ""));
+    List<String> lacks = new ArrayList<>(BackupRestore.faults(part.backup()));
     if (!lacks.isEmpty() && !force) {
       throw new IllegalArgumentException(
-          "Nothing was changed. Use another backup, or --force: " + String.join("; ", lacks));
+          "Nothing was changed. Use another backup, or --force: "
+              + String.join("; ", lacks)
+              + " (in "
+              + part.backup()
+              + ")");
     }
-    lacks.addAll(BackupRestore.lacks(directory));
+    lacks.addAll(BackupRestore.lacks(part.backup()));
     Optional<JsonBody> saved = new JsonBody(part.permissions()).object("authInfo");
-    List<Map<String, String>> notes =
-        ready.restore(
-            part, id -> permission(saved.flatMap(all -> all.object(id)), user), replace, user);
-    return Outcome.done("", Map.of("notes", notes, "lacks", lacks));
+    List<ImportRequest> requests = new ArrayList<>();
+    for (Map.Entry<String, String> note : part.paths().entrySet()) {
+      Permission permission = permission(saved.flatMap(all -> all.object(note.getKey())), user);
+      requests.add(
+          new ImportRequest(
+              source,
+              FileFormat.ZPLN,
+              note.getKey(),
+              note.getValue(),
+              "",
+              Optional.of(permission),
+              user));
+    }
+    List<Map<String, Object>> notes = ready.restore(part, requests, flag(body, "dryRun"));
+    return Outcome.done(
+        "",
+        Map.of(
+            "notes",
+            notes,
+            "lacks",
+            lacks,
+            "backup",
+            part.backup().toString(),
+            "warnings",
+            part.warnings()));
   }
 
   private static boolean flag(JsonBody body, String field) {
@@ -203,12 +244,13 @@ public final class ClusterActions {
     Optional<JsonBody> known =
         saved.filter(
             lists -> lists.names("owners").stream().noneMatch(name -> name.startsWith("nobody: ")));
-    Set<String> administrator = Set.of(user.isBlank() ? "anonymous" : user);
+    if (known.isEmpty()) {
+      return ImportRequest.privateTo(user);
+    }
     Permission permission = Permission.PUBLIC;
     for (Permission.Kind kind : Permission.Kind.values()) {
       String field = kind.name().toLowerCase(Locale.ROOT);
-      permission =
-          permission.with(kind, known.map(lists -> lists.names(field)).orElse(administrator));
+      permission = permission.with(kind, known.get().names(field));
     }
     return permission;
   }

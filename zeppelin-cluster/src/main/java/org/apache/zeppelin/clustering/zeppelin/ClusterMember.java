@@ -114,6 +114,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final Optional<Webhook> webhook;
   private final Draining draining;
   private final Optional<FileImport> imports;
+  private final LoginGateway logins;
   private final ZeppelinRelease zeppelin;
   private final Notebook notebook;
 
@@ -131,7 +132,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     this.rest = gateways.rest;
     this.paragraphJobs = gateways.runs.jobs();
     ClusterSettings settings = services.settings();
-    LoginGateway logins = gateways.logins;
+    this.logins = gateways.logins;
     this.interpreters =
         new MemberInterpreters(
             services,
@@ -392,15 +393,25 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   @Override
-  public Optional<String> noteAt(String path) {
-    return tree.local().noteAt(path);
-  }
-
-  @Override
   public void add(Note note, AuthenticationInfo user, Permission permission) throws IOException {
     String noteId = note.getId();
     tree.actions()
         .add(note, user, session -> access().gateway().ofRestored(session, noteId, permission));
+  }
+
+  @Override
+  public Permission defaultPermission(AuthenticationInfo user) {
+    return access().gateway().ofNew(user);
+  }
+
+  @Override
+  public Set<String> userAndRoles(String user) {
+    return logins.userAndRoles(user);
+  }
+
+  @Override
+  public void move(String noteId, String path, AuthenticationInfo user) throws IOException {
+    tree.actions().moveNote(noteId, path, user);
   }
 
   @Override

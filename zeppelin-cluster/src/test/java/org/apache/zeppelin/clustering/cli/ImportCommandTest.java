@@ -2,11 +2,13 @@
 package org.apache.zeppelin.clustering.cli;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +35,9 @@ public class ImportCommandTest {
   public void start() throws IOException {
     server =
         new FakeServer()
-            .on("POST import", "{\"result\":\"added\",\"backup\":true,\"maxBytes\":1000}");
+            .on(
+                "POST import",
+                "{\"result\":\"added\",\"backup\":true,\"plans\":true,\"maxBytes\":1000}");
   }
 
   @After
@@ -208,5 +212,27 @@ public class ImportCommandTest {
       assertEquals(directory, ExitStatus.USAGE, run(directory));
     }
     assertEquals(List.of(), server.requests());
+  }
+
+  @Test
+  public void anEarlierReleaseGetsNoOtherFormatAndNoDryRunOfARestore() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "{\"result\":\"added\",\"backup\":true}");
+    write("draft.ipynb", "{}");
+    assertEquals(ExitStatus.PROBLEM, run(""));
+    assertEquals(List.of(), sent());
+    assertEquals(
+        ExitStatus.REFUSED,
+        Main.commandLine()
+            .execute("restore", "/b", "--only=/a", "--dry-run", "--url", server.url()));
+    assertFalse(server.requests().toString().contains("restore"));
+  }
+
+  @Test
+  public void aFileFromPowerShellIsRead() throws IOException {
+    String text = "{\"paragraphs\":[{\"text\":\"größer\"}]}";
+    Files.writeString(write("a.json", ""), "\uFEFF" + text, StandardCharsets.UTF_16LE);
+    assertEquals(ExitStatus.OK, run(""));
+    assertEquals(text, last().get("found").get("text").text());
   }
 }

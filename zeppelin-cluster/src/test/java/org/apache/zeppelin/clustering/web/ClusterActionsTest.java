@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
@@ -45,21 +43,16 @@ public class ClusterActionsTest {
   /** Answers with what it receives. */
   private static final class Echo implements ClusterActions.Import {
     @Override
-    public Map<String, String> run(
-        String id,
-        String path,
-        String text,
-        Optional<Permission> permission,
-        boolean dryRun,
-        String user) {
-      return Map.of("result", permission.map(each -> text + each).orElse("dry=" + dryRun));
+    public Map<String, Object> run(ImportRequest request, String text, boolean dryRun) {
+      return Map.of("result", request.permission.map(each -> text + each).orElse("dry=" + dryRun));
     }
 
     @Override
-    public List<Map<String, String>> restore(
-        BackupPart part, Function<String, Permission> permissions, boolean replace, String user) {
-      List<Map<String, String>> notes = new ArrayList<>();
-      part.paths().forEach((id, path) -> notes.add(Map.of(path, permissions.apply(id).toString())));
+    public List<Map<String, Object>> restore(
+        BackupPart part, List<ImportRequest> requests, boolean dryRun) {
+      List<Map<String, Object>> notes = new ArrayList<>();
+      requests.forEach(
+          each -> notes.add(Map.of(each.path, each.permission.orElseThrow().toString())));
       return notes;
     }
   }

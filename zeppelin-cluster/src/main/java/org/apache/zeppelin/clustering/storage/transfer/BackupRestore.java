@@ -104,8 +104,12 @@ public final class BackupRestore {
                     + " the backup. This server keeps its own settings and credentials"));
   }
 
-  /** Copies the backup, and only then moves the former data aside. */
-  public void restore(Path backup, CredentialsFile credentials) throws IOException {
+  /**
+   * Copies the backup, and only then moves the former data aside.
+   *
+   * @param logins true to bring back logins and API tokens, also those that were ended since
+   */
+  public void restore(Path backup, CredentialsFile credentials, boolean logins) throws IOException {
     requireSeparate();
     Map<String, byte[]> conf = new LinkedHashMap<>();
     for (String name : BackupConf.FILES) {
@@ -123,7 +127,10 @@ public final class BackupRestore {
     int notes = copyNotes(backup, staged);
     moveAside(List.copyOf(conf.keySet()), List.of(staged, backup.toRealPath()));
     RestoredSettings.of(conf).ifPresent(content -> conf.put(RestoredSettings.FILE, content));
-    metadata.ifPresent(content -> conf.put(RestoredMetadata.FILE, content));
+    metadata.ifPresent(
+        content ->
+            conf.put(
+                RestoredMetadata.FILE, logins ? content : BackupMetadata.withoutLogins(content)));
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
       Files.createDirectories(confFile(file.getKey()).getParent());
@@ -134,7 +141,7 @@ public final class BackupRestore {
     }
     Files.delete(staged);
     out.accept("Notes copied to " + places.notebook() + ": " + notes);
-    if (metadata.isPresent() && BackupMetadata.admitsUsers(metadata.get())) {
+    if (logins && metadata.isPresent() && BackupMetadata.admitsUsers(metadata.get())) {
       out.accept(
           "The logins and API tokens of the backup are valid again. When the cluster has imported"
               + " the notes, end those that were ended since: with 'zeppelin-cluster tokens', or"

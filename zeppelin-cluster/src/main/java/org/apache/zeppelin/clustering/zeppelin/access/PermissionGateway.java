@@ -80,7 +80,8 @@ public final class PermissionGateway {
     return permissions.ofNew(session, noteId, ofNew(user));
   }
 
-  private Permission ofNew(AuthenticationInfo user) {
+  /** Returns the permissions of a note that the user creates. */
+  public Permission ofNew(AuthenticationInfo user) {
     Permission permission = Permission.PUBLIC;
     if (!AuthenticationInfo.isAnonymous(user)) {
       Set<String> owner = names(Set.of(user.getUser()));

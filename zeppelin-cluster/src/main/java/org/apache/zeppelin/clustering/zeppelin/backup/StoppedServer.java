@@ -37,7 +37,7 @@ public final class StoppedServer {
   /** Followed by the directory of the server and the target. */
   public static final String EXPORT = "export";
 
-  /** Followed by the backup. */
+  /** Followed by the backup, and {@code true} to restore logins and API tokens. */
   public static final String RESTORE = "restore";
 
   /** As {@link #RESTORE}, also if the backup is unfinished or damaged. */
@@ -105,7 +105,7 @@ public final class StoppedServer {
       return INCOMPLETE;
     }
     lacks.addAll(BackupRestore.lacks(backup));
-    restore.restore(backup, credentials);
+    restore.restore(backup, credentials, Boolean.parseBoolean(arguments[2]));
     list(lacks.isEmpty() ? "The backup is restored." : "The backup is restored. It lacks:", lacks);
     say(
         places.imports()

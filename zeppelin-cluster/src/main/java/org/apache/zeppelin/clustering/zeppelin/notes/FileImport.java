@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.imports.ImportRequest;
+import org.apache.zeppelin.clustering.imports.NoteOrigin;
+import org.apache.zeppelin.clustering.imports.NotePlan;
+import org.apache.zeppelin.clustering.imports.NoteSchedule;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -31,12 +31,10 @@ import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.web.ClusterActions;
-import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
-import org.apache.zeppelin.jupyter.JupyterUtil;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -45,7 +43,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds a note from an administrator's file to the running cluster, or lets its owner replace its
- * text. The id and the path inside the text are ignored. Any thread may call.
+ * text, as its {@link NotePlan} says. Any thread may call.
  */
 @TouchesZeppelin("add and replace notes from files")
 public final class FileImport implements ClusterActions.Import {
@@ -55,12 +53,11 @@ public final class FileImport implements ClusterActions.Import {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(FileImport.class);
   private static final Gson GSON = new Gson();
-  private static final String PARAGRAPHS = "paragraphs";
   private static final int OK = 200;
   private static final int FAILED = 503;
 
-  /** Zeppelin gives a paragraph new values for these fields whenever its text lacks them. */
-  private static final List<String> GENERATED = List.of("id", "jobName", "dateCreated");
+  /** A field of the forwarded note that Zeppelin ignores: the schedule that the plan has seen. */
+  private static final String FORMER_SCHEDULE = "clusterFormerSchedule";
 
   private final Metadata metadata;
   private final ZeppelinRelease zeppelin;
@@ -77,7 +74,11 @@ public final class FileImport implements ClusterActions.Import {
 
     DelayedSaves delayedSaves();
 
-    Optional<String> noteAt(String path);
+    Permission defaultPermission(AuthenticationInfo user);
+
+    Set<String> userAndRoles(String user);
+
+    void move(String noteId, String path, AuthenticationInfo user) throws IOException;
 
     /** Adds a note to the tree with these permissions, in one commit. */
     void add(Note note, AuthenticationInfo user, Permission permission) throws IOException;
@@ -113,79 +114,78 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   @Override
-  public Map<String, String> run(
-      String id,
-      String path,
-      String file,
-      Optional<Permission> permission,
-      boolean dryRun,
-      String user)
+  public Map<String, Object> run(ImportRequest request, String text, boolean dryRun)
       throws IOException {
-    String text = converted(file);
-    Optional<String> atPath = member.noteAt(path);
-    String noteId =
-        id.isEmpty()
-            ? atPath.orElseGet(() -> NotebookDirectory.storedId(UUID.randomUUID().toString()))
-            : NotebookDirectory.storedId(id);
-    Note note = parse(noteId, path, text);
-    Optional<String> present = presentPath(noteId);
-    String result;
-    if (present.isEmpty()) {
-      requireFree(noteId, path, atPath);
-      result = "added";
-      if (!dryRun) {
-        add(note, user, permission);
-      }
-    } else if (!present.get().equals(path)) {
-      throw new IllegalArgumentException(
-          "The note with the id " + noteId + " is " + present.get() + ". Rename the file or note");
-    } else if (isStored(note, text)) {
-      result = "unchanged";
-    } else {
-      result = "updated";
-      if (!dryRun) {
-        update(new RestCall(noteId, user, "POST", CALL, ByteBuffer.wrap(text.getBytes(UTF_8)), ""));
-      }
+    try (GitHistory none = new GitHistory(Optional.empty(), UTF_8)) {
+      none.open();
+      return run(request, text, dryRun, none);
     }
-    return Map.of("id", noteId, "result", result);
   }
 
-  private Optional<String> presentPath(String noteId) {
-    return Blocking.await(metadata.get(Keys.path(noteId)))
-        .map(entry -> entry.getValue().getPath().getPath());
+  private Map<String, Object> run(
+      ImportRequest request, String text, boolean dryRun, GitHistory history) throws IOException {
+    NoteText file = new NoteText(text);
+    int revisions = history.versions(request.id).size();
+    NotePlan plan =
+        NotePlan.of(
+            request,
+            new FileFacts(
+                metadata.latest(), configuration, storage, member, file, revisions, request.user));
+    if (plan.result() == NotePlan.Result.ADDED || !plan.moves().isEmpty()) {
+      requireValid(plan.path());
+    }
+    if (!dryRun) {
+      execute(plan, request, file.json, history);
+    }
+    return plan.json();
   }
 
   @Override
-  public List<Map<String, String>> restore(
-      BackupPart part, Function<String, Permission> permissions, boolean replace, String user)
-      throws IOException {
-    List<Map<String, String>> results = new ArrayList<>();
+  public List<Map<String, Object>> restore(
+      BackupPart part, List<ImportRequest> requests, boolean dryRun) throws IOException {
+    List<Map<String, Object>> results = new ArrayList<>();
     Optional<Path> git =
         Optional.of(part.notebook()).filter(top -> Files.exists(top.resolve(".git")));
     try (GitHistory history = new GitHistory(git, UTF_8)) {
       history.open();
-      for (String id : part.paths().keySet()) {
-        Optional<String> present = presentPath(id);
-        String path = present.orElse(part.paths().get(id));
+      for (ImportRequest each : requests) {
         try {
-          String result = "kept";
-          if (present.isEmpty()) {
-            requireFree(id, path, member.noteAt(path));
-            addRestored(parse(id, path, part.text(id)), permissions.apply(id), history, user);
-            result = "added";
-          } else if (replace) {
-            result =
-                run(id, path, part.text(id), Optional.of(permissions.apply(id)), false, user)
-                    .get("result");
-          }
-          results.add(Map.of("id", id, "path", path, "result", result));
+          results.add(run(each, part.text(each.id), dryRun, history));
         } catch (IOException | IllegalArgumentException e) {
           String reason = String.valueOf(e.getMessage());
-          results.add(Map.of("id", id, "path", path, "result", "failed", "reason", reason));
+          results.add(
+              Map.of("id", each.id, "path", each.path, "result", "failed", "reason", reason));
         }
       }
     }
     return results;
+  }
+
+  private void execute(NotePlan plan, ImportRequest request, JsonObject json, GitHistory history)
+      throws IOException {
+    AuthenticationInfo user = new AuthenticationInfo(request.user);
+    for (Map.Entry<String, String> move : plan.moves().entrySet()) {
+      member.move(move.getKey(), move.getValue(), user);
+    }
+    plan.schedule().writeTo(NoteText.part(json, "config"));
+    boolean added = plan.result() == NotePlan.Result.ADDED;
+    if (added && request.source.isBackup()) {
+      // The note comes back with the origin that it had.
+      addRestored(
+          parse(plan.id(), plan.path(), json.toString()), plan.permission(), history, request.user);
+      return;
+    }
+    NoteText.part(json, "info").addProperty(NoteOrigin.KEY, plan.origin().text(plan.id()));
+    if (added) {
+      Note note = parse(plan.id(), plan.path(), json.toString());
+      member.add(note, user, plan.permission());
+      notes.saveNote(note, user);
+      imported(note, request.user, true);
+    } else if (plan.result() == NotePlan.Result.UPDATED) {
+      plan.formerSchedule().writeTo(NoteText.part(json, FORMER_SCHEDULE));
+      ByteBuffer body = ByteBuffer.wrap(json.toString().getBytes(UTF_8));
+      update(new RestCall(plan.id(), request.user, "POST", CALL, body, ""));
+    }
   }
 
   /** The note is a draft until its save, so a crash leaves no note with the text of a revision. */
@@ -214,61 +214,21 @@ public final class FileImport implements ClusterActions.Import {
     LOGGER.info("Note restored from a backup note={} user={}", noteId, Words.printable(user));
   }
 
-  /** Converts a Jupyter notebook as Zeppelin's start page does. Returns other texts unchanged. */
-  private static String converted(String text) {
-    try {
-      if (!text.contains("\"cells\"") || !JsonDepth.sane(text) || !json(text).has("cells")) {
-        return text;
-      }
-      JsonObject note = json(new JupyterUtil().getJson(text, "", "%python", "%md"));
-      // They differ in each conversion, so the note would never equal its file.
-      note.getAsJsonArray(PARAGRAPHS).forEach(each -> each.getAsJsonObject().remove("id"));
-      return note.toString();
-    } catch (RuntimeException e) {
-      throw new IllegalArgumentException(
-          "The file is not a Jupyter notebook that Zeppelin can convert", e);
-    }
-  }
-
-  private Note parse(String noteId, String path, String text) {
-    try {
-      // Any other JSON object would be an empty note.
-      if (!JsonDepth.sane(text) || !json(text).get(PARAGRAPHS).isJsonArray()) {
-        throw new IOException("no list of paragraphs");
-      }
-      Note note = PersonalCopies.transfer(() -> zeppelin.parse(storage.former(), noteId, text));
-      note.setId(noteId);
-      note.setPath(path);
-      return completed(note);
-    } catch (IOException | RuntimeException e) {
-      // The message of the cause contains the text.
-      throw new IllegalArgumentException("The file is not the JSON of a note", e);
-    }
+  private Note parse(String noteId, String path, String text) throws IOException {
+    Note note = PersonalCopies.transfer(() -> storage.parse(noteId, text));
+    note.setId(noteId);
+    note.setPath(path);
+    return completed(note, configuration);
   }
 
   /** Adds what Zeppelin adds to a note in use. Without a group, no paragraph can be inserted. */
-  private Note completed(Note note) {
+  static Note completed(Note note, ZeppelinConfiguration configuration) {
     note.setCronSupported(configuration);
     note.setDefaultInterpreterGroup(note.getDefaultInterpreterGroup());
     return note;
   }
 
-  private static JsonObject json(String text) {
-    return GSON.fromJson(text, JsonObject.class);
-  }
-
-  private void requireFree(String noteId, String path, Optional<String> other) {
-    if (other.isPresent()) {
-      throw new IllegalArgumentException(
-          "The note " + path + " has the id " + other.get() + ". Rename the file or note");
-    }
-    if (metadata.local().get(Keys.permission(noteId)).isPresent()) {
-      // For example of a damaged file that the first import has left behind.
-      throw new IllegalArgumentException(
-          "The cluster has permissions of a former note "
-              + noteId
-              + ". Give the file another id, or try again if the note was just removed");
-    }
+  private static void requireValid(String path) {
     if (!path.startsWith("/")
         || Stream.of(path.substring(1).split("/", -1)).anyMatch(String::isBlank)) {
       throw new IllegalArgumentException("Invalid path '" + path + "': use /folder/name");
@@ -278,41 +238,6 @@ public final class FileImport implements ClusterActions.Import {
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-  }
-
-  /** Compares the content, not the layout of the text. Does not open the note. */
-  private boolean isStored(Note note, String text) throws IOException {
-    Note stored =
-        completed(
-            PersonalCopies.transfer(
-                () -> storage.get(note.getId(), note.getPath(), AuthenticationInfo.ANONYMOUS)));
-    JsonArray given = json(text).getAsJsonArray(PARAGRAPHS);
-    return stored.getParagraphCount() == given.size()
-        && content(stored, given).equals(content(note, given))
-        && PersonalCopies.addsNone(note, stored);
-  }
-
-  private static JsonObject content(Note note, JsonArray given) {
-    JsonObject content = json(note.toJson());
-    for (int i = 0; i < given.size(); i++) {
-      for (String field : GENERATED) {
-        if (!given.get(i).getAsJsonObject().has(field)) {
-          content.getAsJsonArray(PARAGRAPHS).get(i).getAsJsonObject().remove(field);
-        }
-      }
-    }
-    return content;
-  }
-
-  /** The note gets its permissions together with its claim. */
-  private void add(Note note, String user, Optional<Permission> permission) throws IOException {
-    if (permission.isPresent()) {
-      member.add(note, new AuthenticationInfo(user), permission.get());
-    } else {
-      notes.addNote(note, new AuthenticationInfo(user));
-    }
-    notes.saveNote(note, new AuthenticationInfo(user));
-    imported(note, user, true);
   }
 
   private void update(RestCall call) throws IOException {
@@ -341,7 +266,12 @@ public final class FileImport implements ClusterActions.Import {
     member.delayedSaves().flush(noteId);
     member.localNotes().save(noteId);
     Note former = zeppelin.withNote(notes, noteId, false, note -> note);
-    Note note = parse(noteId, former.getPath(), new String(call.getBody(), UTF_8));
+    String text = new String(call.getBody(), UTF_8);
+    JsonObject seen = GSON.fromJson(text, JsonObject.class).getAsJsonObject(FORMER_SCHEDULE);
+    if (seen != null && !new NoteSchedule(seen).equals(FileFacts.schedule(former))) {
+      throw new IOException("A user has just changed the schedule of the note. Try again");
+    }
+    Note note = parse(noteId, former.getPath(), text);
     storage.checkpoint(noteId, note.getPath(), "Before import", AuthenticationInfo.ANONYMOUS);
     // Nothing may save the former object over the new text.
     former.setRemoved(true);
@@ -370,6 +300,6 @@ public final class FileImport implements ClusterActions.Import {
     LOGGER.info(
         "Note imported from a file note={} added={} user={}", noteId, added, Words.printable(user));
     member.imported(noteId, added);
-    storage.checkpoint(noteId, note.getPath(), "Import", new AuthenticationInfo(user));
+    storage.checkpoint(noteId, note.getPath(), FileFacts.IMPORT, new AuthenticationInfo(user));
   }
 }

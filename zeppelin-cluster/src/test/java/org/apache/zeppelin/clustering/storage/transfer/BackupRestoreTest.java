@@ -99,6 +99,7 @@ public class BackupRestoreTest {
   private final List<String> said = new ArrayList<>();
   private Path cluster;
   private Path backup;
+  private int restores;
   private Path home;
   private DiskNotes disk;
 
@@ -149,7 +150,7 @@ public class BackupRestoreTest {
     when(places.heliumConf()).thenReturn(home.resolve("conf"));
     when(places.imports()).thenReturn(imports);
     when(places.fileNames()).thenReturn(FileNames.URI_AS_IS);
-    return new BackupRestore(places, Instant.EPOCH, said::add);
+    return new BackupRestore(places, Instant.EPOCH.plusSeconds(restores++), said::add);
   }
 
   private static VFSNotebookRepo zeppelin(Path notebook) throws IOException {
@@ -212,7 +213,7 @@ public class BackupRestoreTest {
     export();
     Files.writeString(backup.resolve("conf/interpreter.json"), "{'removedInterpreters':['sh']}");
     Files.writeString(backup.resolve("conf/helium.json"), "{}");
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(
         Map.of(Keys.setting("sh"), Optional.empty(), Keys.HELIUM_PACKAGES, Optional.of("{}")),
         RestoredSettings.read(home.resolve("conf")));
@@ -224,10 +225,10 @@ public class BackupRestoreTest {
   public void metadataWaitForTheImportUntilTheNextRestore() throws IOException {
     disk.entries.put("lock/ran/A/1", EntryValue.lock(new LockEntry("{}", "")));
     disk.export().write(backup, KEY, List.of());
-    restore().restore(backup, KEY);
+    restore().restore(backup, KEY, false);
     Path file = home.resolve("conf").resolve(RestoredMetadata.FILE);
     assertTrue(Files.readString(file).contains("lock/ran/A/1"));
-    restore(false).restore(backup, KEY);
+    restore(false).restore(backup, KEY, false);
     assertTrue(Files.notExists(file));
   }
 
@@ -237,31 +238,41 @@ public class BackupRestoreTest {
     export();
     Path file = Files.writeString(backup.resolve("conf").resolve(BackupMetadata.FILE), "{cut");
     assertEquals(1, BackupRestore.faults(backup).size());
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertTrue(said.toString(), said.get(0).contains("are not restored"));
     Files.delete(file);
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(Map.of("/a", "a"), imported(home.resolve("notebook")));
   }
 
   @Test
-  public void theCommandWarnsOfLoginsThatComeBack() throws IOException {
+  public void loginsComeBackOnlyOnRequest() throws IOException {
     export();
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertFalse(said.toString().contains("are valid again"));
     disk.entries.put(
         "login/digest", EntryValue.login(new LoginEntry(1, 1, -1, List.of(), Map.of())));
     export();
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
+    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
+    assertFalse(Files.readString(restored).contains("/digest"));
+    assertFalse(said.toString().contains("are valid again"));
+    restore().restore(backup, CLEAR, true);
+    assertTrue(Files.readString(restored).contains("/digest"));
     assertTrue(said.toString().contains("are valid again"));
   }
 
   @Test
-  public void theCommandWarnsOfTokensThatComeBack() throws IOException {
+  public void tokensComeBackOnlyOnRequest() throws IOException {
     disk.entries.put(
         "token/digest", EntryValue.token(new TokenEntry("ci", List.of(), 1, 2, "", true)));
     export();
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
+    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
+    assertFalse(Files.readString(restored).contains("/digest"));
+    assertFalse(said.toString().contains("are valid again"));
+    restore().restore(backup, CLEAR, true);
+    assertTrue(Files.readString(restored).contains("/digest"));
     assertTrue(said.toString().contains("are valid again"));
   }
 
@@ -271,7 +282,7 @@ public class BackupRestoreTest {
     export();
     Path file = backup.resolve("conf").resolve(BackupMetadata.FILE);
     Files.writeString(file, Files.readString(file).replace("lock/", "lokk/"));
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
   }
 
@@ -283,7 +294,7 @@ public class BackupRestoreTest {
     manifest.files.remove("conf/" + BackupMetadata.FILE);
     manifest.write(backup);
     assertEquals(List.of(), BackupRestore.faults(backup));
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
   }
 
@@ -321,7 +332,7 @@ public class BackupRestoreTest {
     disk.writeCopy();
     assertEquals(List.of(), export());
     assertEquals(List.of(), BackupRestore.faults(backup));
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
 
     assertEquals(notes, imported(disk.copy));
     assertEquals(notes, imported(backup.resolve("notebook")));
@@ -333,7 +344,7 @@ public class BackupRestoreTest {
     }
 
     home = folder.newFolder().toPath();
-    restore(false).restore(backup, CLEAR);
+    restore(false).restore(backup, CLEAR, false);
     assertEquals(notes, imported(home.resolve("notebook")));
     for (NoteInfo note : listed(home.resolve("notebook"))) {
       assertEquals(histories.getOrDefault(note.getId(), List.of()), shownHistory(note));
@@ -383,7 +394,7 @@ public class BackupRestoreTest {
         List.of("A plain Zeppelin lists /C++ basics as /C(plus)(plus) basics~ddd116626d3b"),
         BackupRestore.substitutes(backup));
     Map<String, String> before = DiskNotes.sums(backup);
-    restore(false).restore(backup, CLEAR);
+    restore(false).restore(backup, CLEAR, false);
     Map<String, List<String>> shown = new TreeMap<>();
     for (NoteInfo note : listed(home.resolve("notebook"))) {
       shown.put(note.getPath(), shownHistory(note));
@@ -404,7 +415,7 @@ public class BackupRestoreTest {
     for (Path object : NoteFiles.files(backup.resolve("notebook/.git/objects")).values()) {
       Files.writeString(object, "damaged");
     }
-    restore(false).restore(backup, CLEAR);
+    restore(false).restore(backup, CLEAR, false);
     assertEquals(Map.of("/C++", "new"), imported(home.resolve("notebook")));
     assertTrue(said.toString(), said.get(0).contains("no earlier revisions"));
   }
@@ -415,7 +426,7 @@ public class BackupRestoreTest {
     write(backup.resolve("notebook/C~2B~2B_A.zpln"), note("a"));
     NoteFiles.writePaths(backup.resolve("notebook"), Map.of("A", "/C++"));
     new BackupManifest(1, List.of(), DiskNotes.sums(backup)).write(backup);
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(Map.of("/C++", "a"), imported(home.resolve("notebook")));
   }
 
@@ -428,7 +439,7 @@ public class BackupRestoreTest {
         List.of("the import of the notes has not ended, so it has only the imported ones");
     assertEquals(lacks, export());
     assertEquals(lacks, BackupRestore.lacks(backup));
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(Map.of("/plan", "imported"), imported(home.resolve("notebook")));
   }
 
@@ -447,7 +458,7 @@ public class BackupRestoreTest {
     write(home.resolve("conf/interpreter.json"), "tuned");
     assertEquals(List.of(), BackupRestore.faults(backup));
     assertEquals(1, BackupRestore.lacks(backup).size());
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(
         Map.of("/C++ basics", "a", "/x/Top 5% users", "b", "/Übersicht", "ü"),
         imported(home.resolve("notebook")));
@@ -464,7 +475,7 @@ public class BackupRestoreTest {
       write(home.resolve(file), file);
     }
     write(home.resolve("conf/shiro.ini"), "users");
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     assertEquals(Map.of("/plan", "new"), imported(home.resolve("notebook")));
     for (String file : former) {
       String aside = file.replaceFirst("/", "/.before-restore-1970-01-01T000000Z/");
@@ -478,7 +489,7 @@ public class BackupRestoreTest {
   public void emptyingAServerKeepsARestoreInASharedDirectoryUntilItsImport() throws IOException {
     disk.save("A", "/plan", note("new"));
     export();
-    restore().restore(backup, CLEAR);
+    restore().restore(backup, CLEAR, false);
     restore().empty();
     assertEquals(Map.of("/plan", "new"), imported(home.resolve("notebook")));
     new ImportMarker(home.resolve("notebook")).mark("store");
@@ -525,7 +536,7 @@ public class BackupRestoreTest {
     Path file = backup.resolve("conf/credentials.json");
     assertTrue(KEY.decrypt(Files.readString(file)).contains("spring"));
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    assertThrows(IOException.class, () -> restore().restore(backup, CLEAR));
+    assertThrows(IOException.class, () -> restore().restore(backup, CLEAR, false));
     assertEquals(Map.of(), DiskNotes.sums(home));
   }
 

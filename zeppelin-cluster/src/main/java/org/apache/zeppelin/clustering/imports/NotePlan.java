@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.imports;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
+import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
+import org.apache.zeppelin.clustering.install.NotebookDirectory;
+
+/**
+ * Decides what a file does to the text, path, permissions, schedule and revisions of its note.
+ * {@link #of} is a pure function, and its result is immutable.
+ */
+public final class NotePlan {
+  private static final String KEPT = "kept";
+  private static final int UUID_CHARS = 36;
+
+  /** The word for the whole plan. */
+  public enum Result {
+    ADDED,
+    UPDATED,
+    UNCHANGED,
+    /** The note exists, and was not compared. */
+    KEPT
+  }
+
+  private final Map<String, String> moves = new LinkedHashMap<>();
+  private final Map<String, String> parts = new LinkedHashMap<>();
+  private final List<String> warnings = new ArrayList<>();
+  private Result result = Result.KEPT;
+  private String id = "";
+  private String path = "";
+  private Permission permission = Permission.denied("the note has no permissions");
+  private NoteSchedule formerSchedule = NoteSchedule.NONE;
+  private NoteSchedule schedule = NoteSchedule.NONE;
+  private NoteOrigin origin = new NoteOrigin(FileFormat.NONE, NoteSchedule.NONE);
+  private boolean incomplete;
+
+  private NotePlan() {
+    List.of("text", "path", "permissions", "schedule", "revisions")
+        .forEach(part -> parts.put(part, KEPT));
+  }
+
+  /**
+   * Returns the plan for one file.
+   *
+   * @throws IllegalArgumentException if the file is refused, with a message for the user
+   */
+  public static NotePlan of(ImportRequest request, ImportFacts facts) throws IOException {
+    NotePlan plan = new NotePlan();
+    plan.findNote(request, facts);
+    Optional<String> present = facts.pathOf(plan.id);
+    if (present.isEmpty()) {
+      plan.add(request, facts);
+    } else if (request.source != Source.BACKUP) {
+      plan.replace(request, facts, present.get());
+    }
+    return plan;
+  }
+
+  private void findNote(ImportRequest request, ImportFacts facts) {
+    path = request.path;
+    if (!request.id.isEmpty()) {
+      id = NotebookDirectory.storedId(request.id);
+      if (request.source.isBackup()) {
+        path = facts.pathOf(id).orElse(path);
+      }
+      return;
+    }
+    Optional<String> atPath = facts.noteAt(path);
+    id = atPath.orElseGet(facts::newId);
+    if (request.formerId.isEmpty()) {
+      return;
+    }
+    String formerId = NotebookDirectory.storedId(request.formerId);
+    String formerPath = path.substring(0, path.length() - request.formerId.length() - 1);
+    Optional<String> former = facts.pathOf(formerId);
+    boolean unmoved = former.equals(Optional.of(formerPath));
+    if (unmoved && atPath.isEmpty()) {
+      id = formerId;
+      path = formerPath;
+    } else if (unmoved || (former.isPresent() && atPath.isEmpty())) {
+      warnings.add(
+          "An earlier release may have imported this file as "
+              + former.get()
+              + ". If so, remove one of the two notes");
+    }
+  }
+
+  private void add(ImportRequest request, ImportFacts facts) throws IOException {
+    boolean found = request.source == Source.FOUND;
+    if (found && !facts.idInFile().isEmpty()) {
+      Optional<String> original = facts.pathOf(NotebookDirectory.storedId(facts.idInFile()));
+      if (original.isPresent()) {
+        throw new IllegalArgumentException(
+            "The file is a copy of the note "
+                + original.get()
+                + ". To add a second note, remove the field id from the file");
+      }
+    }
+    parts.put("path", path + freePath(request, facts));
+    if (facts.permissionOf(id).isPresent()) {
+      // For example of a damaged file that the first import has left behind.
+      throw new IllegalArgumentException(
+          "The cluster has permissions of a former note "
+              + id
+              + ". Give the file another id, or try again if the note was just removed");
+    }
+    result = Result.ADDED;
+    permission =
+        found
+            ? ImportRequest.privateTo(request.user)
+            : request.permission.orElseGet(facts::defaultPermission);
+    origin =
+        origin.with(
+            facts.isJupyter() && request.format == FileFormat.UNKNOWN
+                ? FileFormat.IPYNB
+                : request.format);
+    takeSchedule(request, facts);
+    int revisions = facts.revisionsOfFile();
+    parts.put("text", "added");
+    parts.put("permissions", describe(permission));
+    parts.put("schedule", schedule.toString());
+    parts.put("revisions", request.source.isBackup() ? revisions + " restored" : "new text added");
+  }
+
+  private void replace(ImportRequest request, ImportFacts facts, String presentPath)
+      throws IOException {
+    origin = facts.originOf(id);
+    if (request.source == Source.FOUND && !isOriginOfNote(request)) {
+      throw new IllegalArgumentException(
+          "The note " + presentPath + " was not imported from this file. Rename the file or note");
+    }
+    if (!presentPath.equals(path)) {
+      if (!yields(origin, request)) {
+        throw new IllegalArgumentException(
+            "The note with the id " + id + " is " + presentPath + ". Rename the file or note");
+      }
+      parts.put("path", "moved from " + presentPath + freePath(request, facts));
+      moves.put(id, path);
+    }
+    permission = facts.permissionOf(id).orElse(permission);
+    formerSchedule = facts.scheduleOf(id);
+    schedule = formerSchedule;
+    if (!request.source.isBackup()) {
+      origin = request.format == FileFormat.UNKNOWN ? origin : origin.with(request.format);
+      takeSchedule(request, facts);
+    }
+    boolean sameText = facts.hasTextOfFile(id);
+    boolean sameSchedule = schedule.equals(formerSchedule);
+    result = sameText && sameSchedule && moves.isEmpty() ? Result.UNCHANGED : Result.UPDATED;
+    parts.put("text", sameText ? KEPT : "replaced");
+    parts.put("schedule", sameSchedule ? KEPT : schedule + " instead of " + formerSchedule);
+    parts.put("revisions", result == Result.UPDATED ? "former and new text added" : KEPT);
+  }
+
+  private boolean isOriginOfNote(ImportRequest request) {
+    // A file without an id in its name can have added only a note with a UUID.
+    return origin.format == request.format
+        || (origin.format == FileFormat.UNKNOWN
+            && request.format == FileFormat.JSON
+            && (!request.id.isEmpty() || id.length() == UUID_CHARS));
+  }
+
+  /** A note from a file of another format does not block a {@code .zpln} file. */
+  private static boolean yields(NoteOrigin note, ImportRequest request) {
+    return note.format.isForeign()
+        && request.source == Source.DEPLOYED
+        && request.format == FileFormat.ZPLN;
+  }
+
+  /** Returns the words for the move of another note; empty if none is in the way. */
+  private String freePath(ImportRequest request, ImportFacts facts) throws IOException {
+    Optional<String> other = facts.noteAt(path);
+    if (other.isEmpty()) {
+      return "";
+    }
+    String aside = path + " (" + other.get() + ")";
+    if (!yields(facts.originOf(other.get()), request) || facts.noteAt(aside).isPresent()) {
+      throw new IllegalArgumentException(
+          "The note " + path + " has the id " + other.get() + ". Rename the file or note");
+    }
+    moves.put(other.get(), aside);
+    if (facts.scheduleOf(other.get()).exists()) {
+      warnings.add(
+          "The note " + aside + " keeps its schedule. Remove it if both notes do the same");
+    }
+    return ", the note from another format moves to " + aside;
+  }
+
+  private void takeSchedule(ImportRequest request, ImportFacts facts) {
+    NoteSchedule wanted = facts.scheduleInFile();
+    if (!wanted.exists() && schedule.exists() && !origin.hasSet(schedule)) {
+      warnings.add(
+          "The file has no schedule. The note keeps " + schedule + ", which a user has set");
+      return;
+    }
+    if (wanted.exists()) {
+      Optional<String> never = facts.whyNeverDue(wanted.cron(), path);
+      never.ifPresent(
+          why -> warnings.add("The schedule '" + wanted.cron() + "' never runs: " + why));
+      boolean checked = wanted.namesUser() || request.source == Source.FOUND;
+      if (checked && !wanted.equals(schedule) && !mayRun(wanted, facts)) {
+        warnings.add(
+            "The schedule "
+                + wanted
+                + " is not set: this user may not run the note."
+                + (request.source.isBackup()
+                    ? " Set a new schedule"
+                    : " Change the permissions of the note or cronExecutingUser, and import again"));
+        incomplete = never.isEmpty() && !request.source.isBackup();
+        return;
+      }
+    }
+    schedule = wanted;
+    origin = new NoteOrigin(origin.format, wanted);
+  }
+
+  /** Zeppelin's rule: an empty list admits everybody, and higher rights include lower ones. */
+  private boolean mayRun(NoteSchedule wanted, ImportFacts facts) {
+    Set<String> names = new HashSet<>(facts.namesOf(wanted.user()));
+    names.addAll(wanted.roles());
+    return facts.mayRunAll(names)
+        || Stream.of(Kind.OWNERS, Kind.WRITERS, Kind.RUNNERS)
+            .map(permission::names)
+            .anyMatch(allowed -> allowed.isEmpty() || !Collections.disjoint(allowed, names));
+  }
+
+  private static String describe(Permission permission) {
+    return Stream.of(Kind.values())
+        .map(
+            kind ->
+                kind.name().toLowerCase(Locale.ROOT)
+                    + " "
+                    + (permission.names(kind).isEmpty()
+                        ? "everybody"
+                        : new TreeSet<>(permission.names(kind))))
+        .collect(Collectors.joining(", "));
+  }
+
+  public Result result() {
+    return result;
+  }
+
+  public String id() {
+    return id;
+  }
+
+  public String path() {
+    return path;
+  }
+
+  /** The new paths by note id, in the order of the moves. They precede all other changes. */
+  public Map<String, String> moves() {
+    return Collections.unmodifiableMap(moves);
+  }
+
+  public Permission permission() {
+    return permission;
+  }
+
+  /** The plan is valid only while the note has this schedule. */
+  public NoteSchedule formerSchedule() {
+    return formerSchedule;
+  }
+
+  public NoteSchedule schedule() {
+    return schedule;
+  }
+
+  public NoteOrigin origin() {
+    return origin;
+  }
+
+  /** Returns the plan as the REST API shows it. */
+  public Map<String, Object> json() {
+    return Map.of(
+        "id",
+        id,
+        "path",
+        path,
+        "result",
+        result.name().toLowerCase(Locale.ROOT),
+        "plan",
+        new LinkedHashMap<>(parts),
+        "warnings",
+        List.copyOf(warnings),
+        "incomplete",
+        incomplete);
+  }
+}
