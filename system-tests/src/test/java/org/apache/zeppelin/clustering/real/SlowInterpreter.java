@@ -27,6 +27,7 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
  *   <li>{@code await FILE}: runs until the file exists, or the run is cancelled
  *   <li>{@code hold FILE}: the same, and {@code close} waits for the end of the run
  *   <li>{@code require FILE}: fails unless the file exists
+ *   <li>{@code fail}, as the first line: fails with the other lines as its result
  * </ul>
  */
 public final class SlowInterpreter extends Interpreter {
@@ -101,6 +102,9 @@ public final class SlowInterpreter extends Interpreter {
   public InterpreterResult interpret(String text, InterpreterContext context)
       throws InterpreterException {
     String pid = String.valueOf(ProcessHandle.current().pid());
+    if (text.strip().startsWith("fail\n")) {
+      return new InterpreterResult(InterpreterResult.Code.ERROR, text.strip().split("\n", 2)[1]);
+    }
     held = text.contains("\nhold ");
     try {
       for (String line : text.strip().split("\n", -1)) {
