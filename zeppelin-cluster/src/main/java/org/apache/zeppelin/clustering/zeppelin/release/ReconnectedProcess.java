@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.display.AngularObjectRegistryListener;
@@ -22,6 +25,9 @@ import org.apache.zeppelin.resource.ResourceSet;
  * reconnect}. That call leaves the interpreter group with a resource pool and an angular registry
  * that call the former server. The constructor replaces them by a pool and a registry that call the
  * new server, and copies all values and variables. Repeating it changes nothing.
+ *
+ * <p>Other code keeps the event client that it once got, as Spark's listener does for the links to
+ * jobs. All earlier clients therefore get the connections of the present one.
  *
  * <p>Calls of a process have no timeout. If the former manager is lost, the constructor therefore
  * makes all calls to it fail, as its crash would.
@@ -45,9 +51,31 @@ public final class ReconnectedProcess extends Application {
     AngularObjectRegistryListener former = group.getAngularObjectRegistry().getListener();
     AngularObjectRegistryListener client =
         (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server);
+    Object formerCalls = ProcessServer.CALLS.read(former);
     complete(group, (DistributedResourcePool) ProcessServer.POOL.call(server), client);
     if (former != client && LOST.equals(context.getParagraphId())) {
-      hangUp(ProcessServer.CALLS.read(former));
+      hangUp(formerCalls);
+    }
+  }
+
+  /**
+   * Keeps the earlier event clients for the next takeover. That can use the jar of another release,
+   * so it reads them through an interface of the JDK.
+   */
+  private static final class Registry extends AngularObjectRegistry implements Iterable<Object> {
+    private final List<Object> earlierClients = new ArrayList<>();
+
+    Registry(String group, AngularObjectRegistryListener client, AngularObjectRegistry former) {
+      super(group, client);
+      if (former instanceof Iterable) {
+        ((Iterable<?>) former).forEach(earlierClients::add);
+      }
+      earlierClients.add(former.getListener());
+    }
+
+    @Override
+    public Iterator<Object> iterator() {
+      return earlierClients.iterator();
     }
   }
 
@@ -74,7 +102,10 @@ public final class ReconnectedProcess extends Application {
       InterpreterGroup group, DistributedResourcePool pool, AngularObjectRegistryListener client) {
     AngularObjectRegistry former = group.getAngularObjectRegistry();
     if (former.getListener() != client) {
-      AngularObjectRegistry present = new AngularObjectRegistry(group.getId(), client);
+      Registry present = new Registry(group.getId(), client, former);
+      for (Object earlier : present) {
+        ProcessServer.CALLS.write(earlier, ProcessServer.CALLS.read(client));
+      }
       present.setRegistry(former.getRegistry());
       group.setAngularObjectRegistry(present);
     }
