@@ -4,6 +4,9 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import java.util.List;
+import java.util.Map;
+import org.junit.After;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -24,7 +27,7 @@ public class ConfCases {
   }
 
   @Test
-  public void propertiesApplyOnEveryServerUntilTheProcessEnds() throws Exception {
+  public void propertiesApplyOnEveryServerUntilARestart() throws Exception {
     assertEquals("", cluster.run(1, "%sample.conf\nsize 5").success());
     assertEquals("", cluster.run(2, "%sample.conf\ncolour red").success());
     for (int server = SERVERS; server >= 1; server--) {
@@ -44,5 +47,50 @@ public class ConfCases {
     assertTrue(libraries, libraries.contains(folder));
     cluster.put(2, "/interpreter/setting/restart/sample", null);
     assertEquals("none", cluster.run(1, "%sample property size").success());
+  }
+
+  @Test
+  public void propertiesOutliveTheirProcess() throws Exception {
+    restart(null);
+    cluster.run(1, "%sample.conf\ntarget staging").success();
+    assertEquals("staging", target(1));
+    process().destroyForcibly();
+    assertEquals("staging", targetOfNextProcess(1));
+    process().destroy();
+    assertEquals("staging", targetOfNextProcess(2));
+    cluster.post(1, "/cluster/processes/sample-shared_process/stop", null);
+    assertEquals("staging", targetOfNextProcess(3));
+    restart(Map.of("noteId", cluster.note(2, "restarts conf")));
+    assertEquals("none", targetOfNextProcess(1));
+  }
+
+  @Test
+  public void aRestartOnAnotherServerEndsPropertiesThatNoProcessHasYet() throws Exception {
+    restart(null);
+    cluster.run(1, "%sample.conf\ntarget staging").success();
+    restart(null);
+    assertEquals("none", target(1));
+  }
+
+  @After
+  public void withoutProperties() throws Exception {
+    restart(null);
+  }
+
+  private static void restart(Map<String, String> note) throws Exception {
+    cluster.put(2, "/interpreter/setting/restart/sample", note);
+  }
+
+  private static ProcessHandle process() throws Exception {
+    return ProcessHandle.of(cluster.process(1, "sample").get("pid").getAsLong()).orElseThrow();
+  }
+
+  private static String target(int server) throws Exception {
+    return cluster.run(server, "%sample property target").success();
+  }
+
+  private static String targetOfNextProcess(int server) throws Exception {
+    cluster.await("the end of the process", () -> cluster.processes(server), List::isEmpty);
+    return target(server);
   }
 }

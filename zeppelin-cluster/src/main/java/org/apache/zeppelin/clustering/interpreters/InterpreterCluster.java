@@ -144,7 +144,7 @@ public final class InterpreterCluster implements AutoCloseable {
         new Surroundings(metadata, peers, runs.warm(), local::hasOldLibraries, executor);
     servers.details().add(details -> supervisor.addTo(details, recent));
     this.control =
-        new ProcessControl(metadata, servers, peers, conf, use, supervisor, runs, settings, local);
+        new ProcessControl(metadata, servers, peers, use, supervisor, runs, settings, local);
     servers.details().add(control::addTo);
     this.homecoming = new Homecoming(metadata, servers, local, control);
     this.machine =
@@ -176,7 +176,7 @@ public final class InterpreterCluster implements AutoCloseable {
             local.groups(),
             surroundings);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
-    this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses);
+    this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses, conf);
   }
 
   /**

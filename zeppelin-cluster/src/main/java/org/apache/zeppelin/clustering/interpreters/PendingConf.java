@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -19,9 +21,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
- * Properties that {@code %conf} paragraphs set for processes and sessions that do not exist yet.
- * They are deleted when the session of the server that ran the paragraph ends. Thread-safe; all
- * methods block.
+ * Properties that {@code %conf} paragraphs have set. Each new process or session gets them, until a
+ * user restarts the interpreter or changes its setting. Thread-safe; the public methods block.
  */
 public final class PendingConf {
 
@@ -80,33 +81,57 @@ public final class PendingConf {
     EntryValue value = EntryValue.conf(new ConfEntry(settingId, properties));
     List<Command> commands = new ArrayList<>(List.of(conditions));
     commands.add(0, EntryCommands.requireSession(session));
-    commands.add(Command.put(new PutCommand(key, value).setSession(session)));
+    commands.add(Command.put(new PutCommand(key, value)));
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
   }
 
-  /** Deletes the properties that were set for the group and its sessions. */
-  public void drop(String interpreterGroupId) {
-    for (Entry entry : Blocking.await(metadata.list(Keys.conf(interpreterGroupId)))) {
-      String key = entry.getKey();
-      if (key.equals(Keys.conf(interpreterGroupId))
-          || key.startsWith(Keys.conf(interpreterGroupId) + "/")) {
-        Blocking.await(metadata.commit(List.of(EntryCommands.remove(key))));
+  /**
+   * Deletes the properties of a session that a user restarts.
+   *
+   * @param last true to delete those of its group too
+   */
+  public void drop(String interpreterGroupId, String sessionId, boolean last) {
+    String group = Keys.conf(interpreterGroupId);
+    String session = session(interpreterGroupId, sessionId);
+    drop(group, conf -> conf.getKey().equals(session) || (last && conf.getKey().equals(group)));
+  }
+
+  private void drop(String prefix, Predicate<Entry> which) {
+    for (Entry conf : Blocking.await(metadata.list(prefix))) {
+      if (which.test(conf)) {
+        Blocking.await(metadata.commit(List.of(EntryCommands.remove(conf.getKey()))));
       }
     }
   }
 
   /** Deletes the properties that were set for all groups of the setting. */
   public void dropAllOf(String settingId) {
-    for (Entry entry : Blocking.await(metadata.list(Keys.CONF_PREFIX))) {
-      if (entry.getValue().getConf().getSettingId().equals(settingId)) {
-        Blocking.await(metadata.commit(List.of(EntryCommands.remove(entry.getKey()))));
-      }
+    drop(Keys.CONF_PREFIX, conf -> conf.getValue().getConf().getSettingId().equals(settingId));
+  }
+
+  /**
+   * Lets the leader delete the properties that no process can get after this change: those of a
+   * changed setting, a removed note or an ended client session. Does not block.
+   */
+  void changed(long index, String key, boolean removed) {
+    String id = key.substring(key.indexOf('/') + 1);
+    if (key.startsWith(Keys.SETTING_PREFIX)) {
+      discard(index, conf -> conf.getValue().getConf().getSettingId().equals(id));
+    } else if (removed
+        && (key.startsWith(Keys.PERMISSION_PREFIX) || key.startsWith(Keys.CLIENT_SESSION_PREFIX))) {
+      // Zeppelin joins the ids of groups with "-", and those of sessions with ":".
+      Pattern part = Pattern.compile("[-/:]" + Pattern.quote(id) + "([-/]|$)");
+      discard(index, conf -> part.matcher(conf.getKey()).find());
     }
   }
 
-  /** Deletes the properties of the group once its process has received them. */
-  static Command taken(String interpreterGroupId) {
-    return EntryCommands.remove(Keys.conf(interpreterGroupId));
+  private void discard(long beforeIndex, Predicate<Entry> which) {
+    for (Entry conf : metadata.local().list(Keys.CONF_PREFIX)) {
+      if (conf.getVersion() < beforeIndex && which.test(conf) && metadata.status().leading()) {
+        // If this commit fails, the entry stays unused until its setting is restarted.
+        metadata.commit(List.of(EntryCommands.remove(conf.getKey(), conf.getVersion())));
+      }
+    }
   }
 
   private static String session(String interpreterGroupId, String sessionId) {

@@ -22,23 +22,27 @@ final class ProcessChanges implements MetadataListener {
   private final LocalGroups groups;
   private final KeyChanges changes;
   private final LossDiagnosis losses;
+  private final PendingConf conf;
 
   ProcessChanges(
       Metadata metadata,
       Supervisor supervisor,
       LocalGroups groups,
       KeyChanges changes,
-      LossDiagnosis losses) {
+      LossDiagnosis losses,
+      PendingConf conf) {
     this.metadata = metadata;
     this.supervisor = supervisor;
     this.groups = groups;
     this.changes = changes;
     this.losses = losses;
+    this.conf = conf;
   }
 
   @Override
   public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
     if (!key.startsWith(Keys.PROCESS_PREFIX)) {
+      conf.changed(index, key, after.isEmpty());
       return;
     }
     if (before.isPresent()) {

@@ -82,9 +82,6 @@ public final class ProcessCommands {
         .ifPresent(
             before -> {
               ProcessEntry old = before.getValue().getProcess();
-              if (old.getState() == ProcessState.STARTING) {
-                commands.add(PendingConf.taken(value.getInterpreterGroupId()));
-              }
               if (!old.getManagerSession().equals(value.getManagerSession())) {
                 WarmProcesses.passedOn(view, before, value).ifPresent(commands::add);
               }

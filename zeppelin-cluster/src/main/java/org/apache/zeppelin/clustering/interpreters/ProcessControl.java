@@ -49,7 +49,6 @@ public final class ProcessControl {
   private final Metadata metadata;
   private final Servers servers;
   private final Peers peers;
-  private final PendingConf conf;
   private final ProcessUse use;
   private final Supervisor supervisor;
   private final RunRegistry runs;
@@ -64,7 +63,6 @@ public final class ProcessControl {
       Metadata metadata,
       Servers servers,
       Peers peers,
-      PendingConf conf,
       ProcessUse use,
       Supervisor supervisor,
       RunRegistry runs,
@@ -73,7 +71,6 @@ public final class ProcessControl {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
-    this.conf = conf;
     this.use = use;
     this.supervisor = supervisor;
     this.runs = runs;
@@ -93,8 +90,6 @@ public final class ProcessControl {
     if (entry.isEmpty()) {
       return Optional.empty();
     }
-    // As after a restart of the interpreter in Zeppelin.
-    conf.drop(interpreterGroupId);
     boolean stopped = use.end(RunningProcess.of(entry.get()), reason);
     Optional<ProcessEntry> left =
         entry(interpreterGroupId)

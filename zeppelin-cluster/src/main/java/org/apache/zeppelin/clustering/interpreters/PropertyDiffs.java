@@ -14,7 +14,7 @@ public final class PropertyDiffs {
    * A run of a whole note sets these in its interpreters to select its own queue. If it starts the
    * process, they must not make the paragraphs of other notes wait in that queue.
    */
-  private static final Set<String> OF_RUN = Set.of(".execution.mode", ".noteId");
+  public static final Set<String> OF_RUN = Set.of(".execution.mode", ".noteId");
 
   private PropertyDiffs() {}
 

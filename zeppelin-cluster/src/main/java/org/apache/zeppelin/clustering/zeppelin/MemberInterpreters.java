@@ -183,12 +183,14 @@ final class MemberInterpreters implements AutoCloseable {
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     Forecast forecast = new Forecast(manager, configured.zeppelin(), next, versions);
     this.effects = new LocalEffects(cluster, forecast);
+    this.conf = new ConfParagraphs(cluster);
     this.provider =
         new InterpreterProcessProvider(
             cluster,
             groups,
             inPlace,
             gateways.paragraph,
+            conf,
             variables,
             live,
             links,
@@ -200,7 +202,6 @@ final class MemberInterpreters implements AutoCloseable {
             groups,
             gateways.paragraph,
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
-    this.conf = new ConfParagraphs(cluster);
     this.replacement = new Replacement(services.metadata(), cluster, configured.warm().on());
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);

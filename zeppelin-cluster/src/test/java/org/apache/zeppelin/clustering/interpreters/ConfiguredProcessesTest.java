@@ -9,7 +9,9 @@ import static org.junit.Assert.assertTrue;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.junit.Test;
 
@@ -40,7 +42,16 @@ public class ConfiguredProcessesTest extends ProcessServers {
     assertEquals(started, find(1).properties().getChanged());
     assertFalse("the process has already started", conf(1).setForGroup("sample", GROUP, FIVE));
     nodes.get(1).cluster.use().stop(GROUP);
-    assertEquals("1", find(2).properties().getChanged().get("size"));
+    assertEquals("the next process", started, find(2).properties().getChanged());
+  }
+
+  @Test
+  public void propertiesOutliveTheirServer() throws Exception {
+    conf(0).setForGroup("sample", GROUP, FIVE);
+    conf(0).setForSession("sample", GROUP, "session", FIVE);
+    nodes.get(0).servers.close();
+    assertEquals(Optional.of(FIVE), conf(1).ofGroup(GROUP));
+    assertEquals(Optional.of(FIVE), conf(1).ofSession(GROUP, "session"));
   }
 
   @Test
@@ -48,13 +59,41 @@ public class ConfiguredProcessesTest extends ProcessServers {
     conf(0).setForGroup("sample", GROUP, FIVE);
     conf(0).setForSession("sample", GROUP, "session", FIVE);
     conf(0).setForGroup("sample", GROUP + "2", FIVE);
-    conf(0).drop(GROUP);
+    conf(0).drop(GROUP, "session", true);
     assertTrue(conf(1).ofGroup(GROUP).isEmpty());
     TestNodes.await(
         "the server has applied the deletion", () -> conf(0).ofSession(GROUP, "session").isEmpty());
     assertTrue(conf(1).ofGroup(GROUP + "2").isPresent());
     conf(0).dropAllOf("sample");
     assertTrue(conf(1).ofGroup(GROUP + "2").isEmpty());
+  }
+
+  @Test
+  public void propertiesThatNoProcessCanGetAreDeleted() throws Exception {
+    conf(0).setForGroup("sample", GROUP, FIVE);
+    conf(0).setForSession("sample", GROUP, "ann:NOTE", FIVE);
+    for (String group :
+        List.of("sample-NOTE", "sample-NOTE2", "sample-isolated-NOTE-1", "sample_1")) {
+      conf(0).setForGroup("sample", group, FIVE);
+    }
+    conf(0).setForGroup("edited", "edited-ann", FIVE);
+    for (int node = 0; node < nodes.size(); node++) {
+      conf(node).changed(0, Keys.setting("sample"), false);
+      conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE2"), false);
+      conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE"), true);
+      conf(node).changed(Long.MAX_VALUE, Keys.clientSession("sample_1"), true);
+      conf(node).changed(Long.MAX_VALUE, Keys.setting("edited"), false);
+    }
+    TestNodes.await(
+        "the deletions",
+        () ->
+            nodes
+                .get(0)
+                .metadata
+                .local()
+                .versions(Keys.CONF_PREFIX)
+                .keySet()
+                .equals(Set.of(GROUP, "sample-NOTE2")));
   }
 
   @Test

@@ -80,16 +80,7 @@ public class ProcessControlTest extends ProcessServers {
         .thenReturn(CompletableFuture.completedFuture(Optional.empty()));
     ProcessUse use = mock(ProcessUse.class);
     ProcessControl control =
-        new ProcessControl(
-            metadata,
-            mock(Servers.class),
-            null,
-            mock(PendingConf.class),
-            use,
-            null,
-            null,
-            null,
-            null);
+        new ProcessControl(metadata, mock(Servers.class), null, use, null, null, null, null);
     ServerChangeException stale =
         assertThrows(ServerChangeException.class, () -> control.stop(GROUP, REASON));
     assertTrue(stale.getMessage(), stale.getMessage().contains("just ended"));

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.collect.MapMaker;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -19,6 +23,7 @@ import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.SessionConfInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 
 /**
  * Makes {@code %conf} paragraphs take effect on all servers.
@@ -35,6 +40,12 @@ public final class ConfParagraphs {
 
   private final InterpreterCluster cluster;
 
+  /**
+   * The names that paragraphs have set in this server's groups. A restart elsewhere leaves them.
+   */
+  private final Map<ManagedInterpreterGroup, Set<String>> setHere =
+      new MapMaker().weakKeys().makeMap();
+
   public ConfParagraphs(InterpreterCluster cluster) {
     this.cluster = cluster;
   }
@@ -44,7 +55,7 @@ public final class ConfParagraphs {
     Optional<RunningProcess> process = cluster.findExisting(group.getId());
     Optional<RemoteInterpreter> remote = sibling(group, conf);
     if (process.isEmpty()) {
-      cluster.conf().ofGroup(group.getId()).ifPresent(diff -> group.values().forEach(add(diff)));
+      group.values().forEach(add(stored(group)));
     } else if (remote.isPresent()) {
       remote.get().getOrCreateInterpreterProcess();
       group.values().forEach(add(process.get().properties()));
@@ -83,11 +94,42 @@ public final class ConfParagraphs {
       cluster
           .conf()
           .setForSession(setting.getId(), group.getId(), remote.get().getSessionId(), diff);
-    } else if (group.getRemoteInterpreterProcess() == null
-        && !cluster.conf().setForGroup(setting.getId(), group.getId(), diff)) {
-      return Optional.of(new InterpreterResult(InterpreterResult.Code.ERROR, STARTED));
+    } else if (!hasProcess(group)) {
+      namesIn(group).addAll(diff.getChanged().keySet());
+      if (!cluster.conf().setForGroup(setting.getId(), group.getId(), diff)) {
+        return Optional.of(new InterpreterResult(InterpreterResult.Code.ERROR, STARTED));
+      }
     }
     return Optional.empty();
+  }
+
+  /** If so, Zeppelin has accepted the paragraph only because it changes nothing. */
+  private static boolean hasProcess(ManagedInterpreterGroup group) {
+    RemoteInterpreterProcess process = group.getRemoteInterpreterProcess();
+    return process != null && process.isRunning();
+  }
+
+  /**
+   * The changes that give an interpreter of this server the stored properties, and no earlier ones.
+   * Blocks.
+   */
+  PropertyDiff stored(ManagedInterpreterGroup group) {
+    PropertyDiff diff =
+        cluster.conf().ofGroup(group.getId()).map(PropertyDiff::new).orElseGet(PropertyDiffs::none);
+    Set<String> names = namesIn(group);
+    names.addAll(diff.getChanged().keySet());
+    names.removeAll(PropertyDiffs.OF_RUN);
+    Properties ofSetting = group.getInterpreterSetting().getJavaProperties();
+    for (String name : names) {
+      if (diff.getChanged().computeIfAbsent(name, ofSetting::getProperty) == null) {
+        diff.addToRemoved(name);
+      }
+    }
+    return diff;
+  }
+
+  private Set<String> namesIn(ManagedInterpreterGroup group) {
+    return setHere.computeIfAbsent(group, any -> ConcurrentHashMap.newKeySet());
   }
 
   private static Consumer<List<Interpreter>> add(PropertyDiff diff) {

@@ -69,8 +69,8 @@ public final class InterpreterCloser {
     if (stopping) {
       return;
     }
+    dropConf(group, sessionId);
     if (!known(group)) {
-      dropConf(group);
       groups.abortAndDrop(group, sessionId);
       return;
     }
@@ -138,7 +138,6 @@ public final class InterpreterCloser {
     if (stopping) {
       return;
     }
-    dropConf(group);
     boolean hasProcess = known(group);
     for (String sessionId : sessionIds(group)) {
       groups.abortAndDrop(group, sessionId);
@@ -148,12 +147,12 @@ public final class InterpreterCloser {
     }
   }
 
-  /** Properties that {@code %conf} has set end with the group, as in plain Zeppelin. */
-  private void dropConf(ManagedInterpreterGroup group) {
+  /** Not for {@link #closeGroup}, which Zeppelin also calls when a process ends by itself. */
+  private void dropConf(ManagedInterpreterGroup group, String sessionId) {
     if (!stopping) {
       ask(
           "reset the %conf properties of " + group.getId(),
-          () -> cluster.conf().drop(group.getId()));
+          () -> cluster.conf().drop(group.getId(), sessionId, !hasOthers(group, sessionId)));
     }
   }
 

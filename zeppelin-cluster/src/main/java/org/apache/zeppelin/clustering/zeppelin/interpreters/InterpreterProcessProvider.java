@@ -44,6 +44,7 @@ public final class InterpreterProcessProvider {
   private final ZeppelinGroups groups;
   private final AttachedProcesses inPlace;
   private final CurrentParagraph paragraph;
+  private final ConfParagraphs conf;
   private final AngularVariables variables;
   private final LiveOutput output;
   private final ProcessLinks links;
@@ -61,6 +62,7 @@ public final class InterpreterProcessProvider {
       ZeppelinGroups groups,
       AttachedProcesses inPlace,
       CurrentParagraph paragraph,
+      ConfParagraphs conf,
       AngularVariables variables,
       LiveOutput output,
       ProcessLinks links,
@@ -70,6 +72,7 @@ public final class InterpreterProcessProvider {
     this.groups = groups;
     this.inPlace = inPlace;
     this.paragraph = paragraph;
+    this.conf = conf;
     this.variables = variables;
     this.output = output;
     this.links = links;
@@ -114,6 +117,9 @@ public final class InterpreterProcessProvider {
     boolean ran = cluster.processes().running(group.getId()).isPresent();
     AtomicLong firstInWarm = new AtomicLong(-1);
     try {
+      if (!inUse) {
+        PropertyDiffs.apply(conf.stored(group), properties);
+      }
       RunningProcess process =
           paragraph.recovering() || variables.attaching()
               ? existing(group.getId())

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -54,6 +55,7 @@ public class InterpreterCloserTest {
 
   @Before
   public void run() {
+    when(cluster.conf()).thenReturn(mock(PendingConf.class));
     when(cluster.use()).thenReturn(use);
     MetadataView view = mock(MetadataView.class);
     when(metadata.local()).thenReturn(view);
@@ -108,7 +110,6 @@ public class InterpreterCloserTest {
   @Test
   public void aGroupWithoutAProcessIsClosedOnlyOnThisServer() throws Exception {
     when(metadata.local().get("process/" + GROUP)).thenReturn(Optional.empty());
-    when(cluster.conf()).thenReturn(mock(PendingConf.class));
     RemoteInterpreter interpreter = new RemoteInterpreter(new Properties(), "bob", "a.B", "bob");
     doReturn(List.of(List.of(interpreter))).when(group).values();
     close();
@@ -117,6 +118,18 @@ public class InterpreterCloserTest {
     verify(groups).abortAndDrop(group, "bob");
     verify(use, never()).closeSession(GROUP, "ann");
     verify(use, never()).stop(GROUP);
+  }
+
+  @Test
+  public void confPropertiesEndOnlyWithTheRestartOfTheLastSession() {
+    doReturn(List.of()).when(group).values();
+    closer.closeGroup(group);
+    close();
+    verify(cluster.conf()).drop(GROUP, "ann", false);
+    verifyNoMoreInteractions(cluster.conf());
+    process.setSessions(Map.of("ann", Set.of("a.B")));
+    close();
+    verify(cluster.conf()).drop(GROUP, "ann", true);
   }
 
   @Test
