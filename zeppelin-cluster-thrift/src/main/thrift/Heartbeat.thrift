@@ -144,6 +144,9 @@ struct Heartbeat {
   7: required i64 report,
   /** The highest format of the metadata that the server understands. */
   8: optional i32 format = 1,
+  /** The wall clock of the server, and the time for schedules that it has from a leader. */
+  20: optional i64 wallMillis,
+  21: optional i64 scheduleMillis,
   /** Sent every 15 s. */
   9: optional ServerDetails details,
   /** Sent together with the details, and when it has changed. */
@@ -156,7 +159,9 @@ struct HeartbeatReply {
   /** The number of the report that the leader has of that session; not set when it has none. */
   2: optional i64 report,
   /** The leader's time zone, in which notes are scheduled on all servers. */
-  3: optional string timeZone
+  3: optional string timeZone,
+  /** The time for schedules. Without one: 0, or absent while older servers may report no clock. */
+  20: optional i64 scheduleMillis
 }
 
 /** What the leader heard last of a server. */
@@ -178,7 +183,9 @@ struct ServerLoad {
   /** With `processCount`: the number of processes on its machine, whichever server manages them. */
   12: optional i32 machineProcessCount,
   /** The interpreter groups of those that a server on another machine manages. */
-  13: optional list<string> guests
+  13: optional list<string> guests,
+  /** How far its wall clock is ahead of the time for schedules; negative if it is behind. */
+  20: optional i64 clockAheadMillis
 }
 
 struct ClusterLoads {

@@ -94,8 +94,8 @@ struct ProcessEntry {
 }
 
 /**
- * What a %conf paragraph has set for a process that is not started yet. Key
- * `conf/<interpreterGroupId>`, tied to the session of the server that ran the paragraph.
+ * What %conf paragraphs have set for the processes of a group, until a user restarts the
+ * interpreter. Key `conf/<interpreterGroupId>`.
  */
 struct ConfEntry {
   1: required string settingId,

@@ -18,7 +18,6 @@ import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
-import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
 
 /**
@@ -92,12 +91,6 @@ public interface Cluster {
 
   /** Called when Zeppelin has created its scheduler of notes. */
   void schedulerStarted(Scheduler scheduler);
-
-  /**
-   * Called instead of Zeppelin's job when the schedule of a note is due on this server. Runs the
-   * note if this server must do that, and sets the result in the context.
-   */
-  void cronFires(JobExecutionContext context);
 
   /**
    * Called when Zeppelin has set the schedule of a note on this server.

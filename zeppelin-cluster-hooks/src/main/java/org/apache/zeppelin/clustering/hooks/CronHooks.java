@@ -82,13 +82,15 @@ final class CronHooks {
   static final class Fires {
     private Fires() {}
 
+    /** Skips a job that fires before the module has put the scheduler on standby. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) JobExecutionContext context) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        cluster.cronFires(context);
+      if (ClusterHooks.cluster() == null) {
+        return false;
       }
-      return cluster != null;
+      // Zeppelin's listener fails without a result.
+      context.setResult("skipped");
+      return true;
     }
   }
 

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -121,7 +122,10 @@ public final class CronCoordinator implements AutoCloseable {
 
   /** Handles another server's request to decide a firing. Returns at once. */
   public void asked(String noteId, long scheduledMillis) {
-    of(noteId).add(scheduledMillis);
+    // A server of release 0.1.0 asks by its own clock. Each server asks until there is a decision.
+    if (scheduledMillis <= servers.scheduleClock().estimate() + ScheduleClock.TOLERANCE_MILLIS) {
+      of(noteId).add(scheduledMillis);
+    }
   }
 
   /**

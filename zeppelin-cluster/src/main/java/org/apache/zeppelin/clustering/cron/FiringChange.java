@@ -56,6 +56,16 @@ final class FiringChange {
     return new FiringEntry(run.getLateMillis(), run.getDecidedMillis());
   }
 
+  /**
+   * Opens the firings again that a decision by a clock that was ahead has passed over. The firings
+   * that the entry names stay decided.
+   */
+  static FiringEntry heal(FiringEntry entry, long nowMillis) {
+    return entry.getLateMillis() > nowMillis
+        ? new FiringEntry(entry).setLateMillis(nowMillis - LATE_MILLIS)
+        : entry;
+  }
+
   private static FiringEntry decide(Optional<FiringEntry> before, long time) {
     FiringEntry entry = before.map(FiringEntry::new).orElseGet(() -> new FiringEntry(0, List.of()));
     long late = Math.max(entry.getLateMillis(), time - LATE_MILLIS);

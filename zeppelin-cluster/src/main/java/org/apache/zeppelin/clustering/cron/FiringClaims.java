@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
@@ -127,7 +128,7 @@ final class FiringClaims {
       boolean certain = false;
       while (true) {
         String session = servers.requireSession();
-        Optional<FiringEntry> entry = seen.map(e -> e.getValue().getFiring());
+        Optional<FiringEntry> entry = seen.map(e -> healed(e.getValue().getFiring(), session));
         boolean acts = runnerActs(entry, session);
         if (FiringDecision.of(entry, time, acts, false, false) == FiringDecision.DONE) {
           return Outcome.DECIDED;
@@ -185,6 +186,15 @@ final class FiringClaims {
       LOGGER.info("Firing not decided yet note={} reason={}", noteId, e.toString());
       return Outcome.UNDECIDED;
     }
+  }
+
+  /** Only the leader's answer counts: a clock that is behind would open decided firings again. */
+  private FiringEntry healed(FiringEntry entry, String session) {
+    if (entry.getLateMillis() <= servers.scheduleClock().estimate()) {
+      return entry;
+    }
+    OptionalLong now = servers.confirmedTime(session);
+    return now.isPresent() ? FiringChange.heal(entry, now.getAsLong()) : entry;
   }
 
   /**

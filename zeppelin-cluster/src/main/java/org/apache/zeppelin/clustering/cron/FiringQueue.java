@@ -71,6 +71,8 @@ final class FiringQueue {
   /** Handles a firing of this server's scheduler. */
   void onFiring(long time) {
     synchronized (this) {
+      // After the time was set back, these would make all others late.
+      due.tailSet(time + FiringChange.LATE_MILLIS).clear();
       due.add(time);
       if (run != null) {
         skipsUntil = Math.max(skipsUntil, time);

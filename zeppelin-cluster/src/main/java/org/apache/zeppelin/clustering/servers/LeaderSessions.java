@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,7 +14,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -63,6 +66,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   private final Set<String> committing = new HashSet<>();
   private final Set<String> probing = new HashSet<>();
 
+  private ClockAgreement clocks = new ClockAgreement();
   private Metadata metadata;
   private boolean leading;
   private long term;
@@ -99,6 +103,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   public synchronized void started(long newTerm) {
     table.lead(nanoTicker.getAsLong());
     board.clear();
+    clocks = new ClockAgreement();
     committing.clear();
     term = newTerm;
     leading = true;
@@ -132,7 +137,9 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   }
 
   private synchronized ClusterLoads loads(Function<LoadBoard, List<ServerLoad>> kind) {
-    return new ClusterLoads(leadingMetadata().serverId(), kind.apply(board));
+    List<ServerLoad> loads = kind.apply(board);
+    loads.forEach(load -> load.setClockAheadMillis(clocks.aheadMillis(load.getServer())));
+    return new ClusterLoads(leadingMetadata().serverId(), loads);
   }
 
   private synchronized void putHistory(ServerLoad own) {
@@ -141,7 +148,8 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
 
   private synchronized HeartbeatReply heard(Heartbeat heartbeat) {
     MetadataView view = leadingMetadata().local();
-    if (!metadata.status().members().contains(heartbeat.getServer())) {
+    Membership members = metadata.status().members();
+    if (!members.contains(heartbeat.getServer())) {
       throw new MetadataException(
           "Server " + heartbeat.getServer() + " is no member of the cluster: it was removed");
     }
@@ -160,6 +168,12 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     }
     table.supports(heartbeat.getSession(), heartbeat.getFormat());
     HeartbeatReply reply = new HeartbeatReply(true).setTimeZone(TimeZone.getDefault().getID());
+    long tickMillis = TimeUnit.NANOSECONDS.toMillis(now);
+    clocks.put(heartbeat, tickMillis);
+    OptionalLong time = clocks.time(members.voters().size(), tickMillis);
+    if (time.isPresent() || view.format().number() >= Format.JOBS) {
+      reply.setScheduleMillis(time.orElse(0));
+    }
     return board.put(heartbeat, wallMillis.getAsLong())
         ? reply.setReport(heartbeat.getReport())
         : reply;
@@ -190,6 +204,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     table.observe(view.sessions(), now);
     Map<String, String> due = table.due(now);
     board.retain(table.owners());
+    clocks.retain(table.owners());
     committing.retainAll(due.keySet());
     due.forEach((session, reason) -> end(view, session, reason));
     // A quarter more than the interval. If a server is only late, a probe costs one connection.

@@ -51,6 +51,7 @@ final class ServerSession implements AutoCloseable {
   private final ServerSettings settings;
   private final HeartbeatSource heartbeats;
   private final ScheduleZone zone;
+  private final ScheduleClock clock;
   private final LongSupplier nanoTicker;
   private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
   private final ExecutorService events = DaemonThreads.scheduler("zeppelin-cluster-session-events");
@@ -79,6 +80,7 @@ final class ServerSession implements AutoCloseable {
       ServerSettings settings,
       HeartbeatSource heartbeats,
       ScheduleZone zone,
+      ScheduleClock clock,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.identity = identity;
@@ -86,6 +88,7 @@ final class ServerSession implements AutoCloseable {
     this.settings = settings;
     this.heartbeats = heartbeats;
     this.zone = zone;
+    this.clock = clock;
     this.nanoTicker = nanoTicker;
     this.lease = new ServerLease(settings.sessionTimeoutNanos());
   }
@@ -240,6 +243,7 @@ final class ServerSession implements AutoCloseable {
 
   private void renew(String session, long sentNanos) {
     Heartbeat next = heartbeats.next(session, knownReport);
+    clock.addTo(next);
     byte[] heartbeat = LeaderMessages.write(next);
     unanswered++;
     ask(
@@ -258,6 +262,10 @@ final class ServerSession implements AutoCloseable {
               zone.received(reply.getTimeZone());
             }
             noticeLapse();
+            if (nanoTicker.getAsLong() - sentNanos < settings.sessionTimeoutNanos()) {
+              // The time in a later answer is out of date.
+              clock.received(reply);
+            }
             knownReport = reply.isSetReport() ? reply.getReport() : NO_REPORT;
             if (knownReport == NO_REPORT || lapsed) {
               // Send the next heartbeat at once: the leader has no report, or its answer was late.

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -40,6 +41,8 @@ public final class Servers implements AutoCloseable {
   private final ServerSession session;
   private final SessionWait waiting;
   private final ScheduleZone zone = new ScheduleZone(TimeZone.getDefault());
+  private final ScheduleClock clock =
+      new ScheduleClock(System::nanoTime, System::currentTimeMillis);
   private final ServerDirectory directory;
   private final OwnDrain drain;
   private Watch drainWatch;
@@ -67,7 +70,7 @@ public final class Servers implements AutoCloseable {
     this.heartbeats = new HeartbeatSource(identity.id(), sampler, settings, nanoTicker);
     this.drain = new OwnDrain(identity);
     this.session =
-        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, nanoTicker);
+        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, nanoTicker);
     this.waiting = new SessionWait(metadata, identity.id(), session, nanoTicker);
     this.directory = new ServerDirectory(metadata, session::state, session::silentNanos);
   }
@@ -123,9 +126,24 @@ public final class Servers implements AutoCloseable {
    * @throws MetadataException if no leader answers in time, or the session is being ended
    */
   public boolean confirm(String ownSession) {
+    return heartbeat(ownSession).isSessionOpen();
+  }
+
+  /**
+   * Asks the leader for the time for schedules. Unlike {@link #scheduleClock}, the answer is also
+   * right just after a suspension of this machine. Blocks.
+   *
+   * @return empty if the servers have not agreed on a time
+   */
+  public OptionalLong confirmedTime(String ownSession) {
+    long time = heartbeat(ownSession).getScheduleMillis();
+    return time == 0 ? OptionalLong.empty() : OptionalLong.of(time);
+  }
+
+  private HeartbeatReply heartbeat(String ownSession) {
     byte[] heartbeat = LeaderMessages.write(heartbeats.bare(ownSession));
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.HEARTBEAT, heartbeat));
-    return LeaderMessages.read(reply, new HeartbeatReply()).isSessionOpen();
+    return LeaderMessages.read(reply, new HeartbeatReply());
   }
 
   /**
@@ -291,6 +309,11 @@ public final class Servers implements AutoCloseable {
               + serverId
               + " cannot be drained: no other server is ONLINE to take over its work");
     }
+  }
+
+  /** The time by which notes are scheduled. */
+  public ScheduleClock scheduleClock() {
+    return clock;
   }
 
   /** The time zone in which notes are scheduled. */

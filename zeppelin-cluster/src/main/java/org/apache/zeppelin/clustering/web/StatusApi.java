@@ -184,6 +184,8 @@ public final class StatusApi {
     members.keySet().removeIf(id -> !raft.members().contains(id));
     List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
     further.addAll(Health.accounts(TokenRefusals.usersByServer(status.metadata()), members));
+    further.addAll(
+        ClockHealth.of(status.loads(), members, servers.scheduleClock().now().isPresent()));
     further.addAll(Health.lateRuns(lateRuns.get()));
     Map<String, String> online = new HashMap<>(members);
     online.keySet().removeIf(id -> status.metadata().get(Keys.server(id)).isEmpty());

@@ -21,7 +21,6 @@ import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
-import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
@@ -38,7 +37,6 @@ import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
-import org.quartz.JobExecutionContext;
 import org.quartz.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,11 +212,6 @@ public final class ClusterModule implements Cluster {
   @Override
   public void schedulerStarted(Scheduler scheduler) {
     gateways.jobs.started(scheduler);
-  }
-
-  @Override
-  public void cronFires(JobExecutionContext context) {
-    ScheduledNotes.fires(() -> joined.await().cron(), context);
   }
 
   @Override

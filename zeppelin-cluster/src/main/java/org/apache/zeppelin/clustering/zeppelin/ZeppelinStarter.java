@@ -33,8 +33,8 @@ public final class ZeppelinStarter implements ClusterStarter {
     }
     StartCheck.require(zeppelin, Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
-    // Quartz would keep ten threads. They only pass firings on, see ScheduledNotes.fires.
-    System.getProperties().putIfAbsent("org.quartz.threadPool.threadCount", "2");
+    // Quartz would keep ten threads. It runs no job, see QuartzJobs.
+    System.getProperties().putIfAbsent("org.quartz.threadPool.threadCount", "1");
     ClusterSettings settings = ClusterSettings.read(configuration);
     MenuEntry.add(configuration, settings.pageFailover());
     module = ClusterModule.create(settings, zeppelin);

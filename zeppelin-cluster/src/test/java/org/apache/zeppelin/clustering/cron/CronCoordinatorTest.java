@@ -39,6 +39,7 @@ import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RequireSessionCommand;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
@@ -527,6 +528,40 @@ public class CronCoordinatorTest {
     awaitRun(2);
     assertEquals(nodes.get(0).id, local(1).otherOwner(NOTE, true).get());
     assertEquals(upTo(2), runs);
+  }
+
+  /** A server of release 0.1.0 asks by its own clock. */
+  @Test
+  public void aRequestForAFutureFiringNeitherStartsNorStopsTheSchedule() throws Exception {
+    long now = System.currentTimeMillis();
+    local(0).firings.asked(NOTE, now + 7_200_000);
+    local(0).awaitQuiet(NOTE);
+    local(0).onFiring(now);
+    assertEquals(List.of(now), runs);
+  }
+
+  @Test
+  public void anEntryFromAClockThatWasAheadHealsAndKeepsItsDecision() throws Exception {
+    long now = System.currentTimeMillis();
+    long early = now + 7_200_000;
+    local(0).onFiring(early);
+    awaitRun(early);
+    Servers servers = nodes.get(0).servers;
+    TestNodes.await("the time", () -> servers.confirmedTime(servers.requireSession()).isPresent());
+    for (long time : List.of(now - 600_000, now, now, early)) {
+      local(0).onFiring(time);
+    }
+    assertEquals(List.of(early, now), runs);
+  }
+
+  @Test
+  public void anUndecidedFiringIsForgottenWhenTheTimeIsSetBack() throws Exception {
+    local(0).unreachable = true;
+    local(0).onFiring(7_200_000);
+    local(0).onFiring(1);
+    local(0).unreachable = false;
+    awaitRun(1);
+    assertEquals(List.of(1L), runs);
   }
 
   @Test

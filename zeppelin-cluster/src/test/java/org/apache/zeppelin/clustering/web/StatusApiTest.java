@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -79,6 +80,7 @@ public class StatusApiTest {
     log.permission("n2", "bob", "bob");
     log.process(TestLog.process("ann", ProcessState.RUNNING, SERVERS.get(0)));
     log.process(TestLog.process("bob", ProcessState.RUNNING, SERVERS.get(0)));
+    when(servers.scheduleClock()).thenReturn(mock(ScheduleClock.class));
     when(servers.id()).thenReturn(SERVERS.get(0));
     status(true, List.of());
   }

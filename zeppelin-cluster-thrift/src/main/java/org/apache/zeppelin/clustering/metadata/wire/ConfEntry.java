@@ -7,8 +7,8 @@
 package org.apache.zeppelin.clustering.metadata.wire;
 
 /**
- * What a %conf paragraph has set for a process that is not started yet. Key
- * `conf/<interpreterGroupId>`, tied to the session of the server that ran the paragraph.
+ * What %conf paragraphs have set for the processes of a group, until a user restarts the
+ * interpreter. Key `conf/<interpreterGroupId>`.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class ConfEntry implements org.apache.thrift.TBase<ConfEntry, ConfEntry._Fields>, java.io.Serializable, Cloneable, Comparable<ConfEntry> {

@@ -18,6 +18,8 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
   private static final org.apache.thrift.protocol.TField RUNS_FIELD_DESC = new org.apache.thrift.protocol.TField("runs", org.apache.thrift.protocol.TType.MAP, (short)6);
   private static final org.apache.thrift.protocol.TField REPORT_FIELD_DESC = new org.apache.thrift.protocol.TField("report", org.apache.thrift.protocol.TType.I64, (short)7);
   private static final org.apache.thrift.protocol.TField FORMAT_FIELD_DESC = new org.apache.thrift.protocol.TField("format", org.apache.thrift.protocol.TType.I32, (short)8);
+  private static final org.apache.thrift.protocol.TField WALL_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("wallMillis", org.apache.thrift.protocol.TType.I64, (short)20);
+  private static final org.apache.thrift.protocol.TField SCHEDULE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("scheduleMillis", org.apache.thrift.protocol.TType.I64, (short)21);
   private static final org.apache.thrift.protocol.TField DETAILS_FIELD_DESC = new org.apache.thrift.protocol.TField("details", org.apache.thrift.protocol.TType.STRUCT, (short)9);
   private static final org.apache.thrift.protocol.TField WAITING_FIELD_DESC = new org.apache.thrift.protocol.TField("waiting", org.apache.thrift.protocol.TType.LIST, (short)10);
 
@@ -32,6 +34,8 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.Integer> runs; // optional
   private long report; // required
   private int format; // optional
+  private long wallMillis; // optional
+  private long scheduleMillis; // optional
   private @org.apache.thrift.annotation.Nullable ServerDetails details; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<WaitingStart> waiting; // optional
 
@@ -61,6 +65,11 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
      * The highest format of the metadata that the server understands.
      */
     FORMAT((short)8, "format"),
+    /**
+     * The wall clock of the server, and the time for schedules that it has from a leader.
+     */
+    WALL_MILLIS((short)20, "wallMillis"),
+    SCHEDULE_MILLIS((short)21, "scheduleMillis"),
     /**
      * Sent every 15 s.
      */
@@ -100,6 +109,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           return REPORT;
         case 8: // FORMAT
           return FORMAT;
+        case 20: // WALL_MILLIS
+          return WALL_MILLIS;
+        case 21: // SCHEDULE_MILLIS
+          return SCHEDULE_MILLIS;
         case 9: // DETAILS
           return DETAILS;
         case 10: // WAITING
@@ -149,8 +162,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
   // isset id assignments
   private static final int __REPORT_ISSET_ID = 0;
   private static final int __FORMAT_ISSET_ID = 1;
+  private static final int __WALLMILLIS_ISSET_ID = 2;
+  private static final int __SCHEDULEMILLIS_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.PROCESSES,_Fields.ATTACHED,_Fields.RUNS,_Fields.FORMAT,_Fields.DETAILS,_Fields.WAITING};
+  private static final _Fields[] optionals = {_Fields.PROCESSES,_Fields.ATTACHED,_Fields.RUNS,_Fields.FORMAT,_Fields.WALL_MILLIS,_Fields.SCHEDULE_MILLIS,_Fields.DETAILS,_Fields.WAITING};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -174,6 +189,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.FORMAT, new org.apache.thrift.meta_data.FieldMetaData("format", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I32)));
+    tmpMap.put(_Fields.WALL_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("wallMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.SCHEDULE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("scheduleMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.DETAILS, new org.apache.thrift.meta_data.FieldMetaData("details", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ServerDetails.class)));
     tmpMap.put(_Fields.WAITING, new org.apache.thrift.meta_data.FieldMetaData("waiting", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
@@ -236,6 +255,8 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
     }
     this.report = other.report;
     this.format = other.format;
+    this.wallMillis = other.wallMillis;
+    this.scheduleMillis = other.scheduleMillis;
     if (other.isSetDetails()) {
       this.details = new ServerDetails(other.details);
     }
@@ -265,6 +286,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
     this.report = 0;
     this.format = 1;
 
+    setWallMillisIsSet(false);
+    this.wallMillis = 0;
+    setScheduleMillisIsSet(false);
+    this.scheduleMillis = 0;
     this.details = null;
     this.waiting = null;
   }
@@ -541,6 +566,58 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
   }
 
   /**
+   * The wall clock of the server, and the time for schedules that it has from a leader.
+   */
+  public long getWallMillis() {
+    return this.wallMillis;
+  }
+
+  /**
+   * The wall clock of the server, and the time for schedules that it has from a leader.
+   */
+  public Heartbeat setWallMillis(long wallMillis) {
+    this.wallMillis = wallMillis;
+    setWallMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetWallMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __WALLMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field wallMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetWallMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __WALLMILLIS_ISSET_ID);
+  }
+
+  public void setWallMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __WALLMILLIS_ISSET_ID, value);
+  }
+
+  public long getScheduleMillis() {
+    return this.scheduleMillis;
+  }
+
+  public Heartbeat setScheduleMillis(long scheduleMillis) {
+    this.scheduleMillis = scheduleMillis;
+    setScheduleMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetScheduleMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field scheduleMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetScheduleMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID);
+  }
+
+  public void setScheduleMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID, value);
+  }
+
+  /**
    * Sent every 15 s.
    */
   @org.apache.thrift.annotation.Nullable
@@ -685,6 +762,22 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       }
       break;
 
+    case WALL_MILLIS:
+      if (value == null) {
+        unsetWallMillis();
+      } else {
+        setWallMillis((java.lang.Long)value);
+      }
+      break;
+
+    case SCHEDULE_MILLIS:
+      if (value == null) {
+        unsetScheduleMillis();
+      } else {
+        setScheduleMillis((java.lang.Long)value);
+      }
+      break;
+
     case DETAILS:
       if (value == null) {
         unsetDetails();
@@ -732,6 +825,12 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
     case FORMAT:
       return getFormat();
 
+    case WALL_MILLIS:
+      return getWallMillis();
+
+    case SCHEDULE_MILLIS:
+      return getScheduleMillis();
+
     case DETAILS:
       return getDetails();
 
@@ -766,6 +865,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       return isSetReport();
     case FORMAT:
       return isSetFormat();
+    case WALL_MILLIS:
+      return isSetWallMillis();
+    case SCHEDULE_MILLIS:
+      return isSetScheduleMillis();
     case DETAILS:
       return isSetDetails();
     case WAITING:
@@ -859,6 +962,24 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         return false;
     }
 
+    boolean this_present_wallMillis = true && this.isSetWallMillis();
+    boolean that_present_wallMillis = true && that.isSetWallMillis();
+    if (this_present_wallMillis || that_present_wallMillis) {
+      if (!(this_present_wallMillis && that_present_wallMillis))
+        return false;
+      if (this.wallMillis != that.wallMillis)
+        return false;
+    }
+
+    boolean this_present_scheduleMillis = true && this.isSetScheduleMillis();
+    boolean that_present_scheduleMillis = true && that.isSetScheduleMillis();
+    if (this_present_scheduleMillis || that_present_scheduleMillis) {
+      if (!(this_present_scheduleMillis && that_present_scheduleMillis))
+        return false;
+      if (this.scheduleMillis != that.scheduleMillis)
+        return false;
+    }
+
     boolean this_present_details = true && this.isSetDetails();
     boolean that_present_details = true && that.isSetDetails();
     if (this_present_details || that_present_details) {
@@ -913,6 +1034,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
     hashCode = hashCode * 8191 + ((isSetFormat()) ? 131071 : 524287);
     if (isSetFormat())
       hashCode = hashCode * 8191 + format;
+
+    hashCode = hashCode * 8191 + ((isSetWallMillis()) ? 131071 : 524287);
+    if (isSetWallMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(wallMillis);
+
+    hashCode = hashCode * 8191 + ((isSetScheduleMillis()) ? 131071 : 524287);
+    if (isSetScheduleMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(scheduleMillis);
 
     hashCode = hashCode * 8191 + ((isSetDetails()) ? 131071 : 524287);
     if (isSetDetails())
@@ -1009,6 +1138,26 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
     }
     if (isSetFormat()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.format, other.format);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetWallMillis(), other.isSetWallMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetWallMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.wallMillis, other.wallMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetScheduleMillis(), other.isSetScheduleMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetScheduleMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.scheduleMillis, other.scheduleMillis);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -1118,6 +1267,18 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (!first) sb.append(", ");
       sb.append("format:");
       sb.append(this.format);
+      first = false;
+    }
+    if (isSetWallMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("wallMillis:");
+      sb.append(this.wallMillis);
+      first = false;
+    }
+    if (isSetScheduleMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("scheduleMillis:");
+      sb.append(this.scheduleMillis);
       first = false;
     }
     if (isSetDetails()) {
@@ -1304,6 +1465,22 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 20: // WALL_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.wallMillis = iprot.readI64();
+                struct.setWallMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
+            case 21: // SCHEDULE_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.scheduleMillis = iprot.readI64();
+                struct.setScheduleMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             case 9: // DETAILS
               if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
                 struct.details = new ServerDetails();
@@ -1441,6 +1618,16 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetWallMillis()) {
+        oprot.writeFieldBegin(WALL_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.wallMillis);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetScheduleMillis()) {
+        oprot.writeFieldBegin(SCHEDULE_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.scheduleMillis);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1476,13 +1663,19 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetFormat()) {
         optionals.set(3);
       }
-      if (struct.isSetDetails()) {
+      if (struct.isSetWallMillis()) {
         optionals.set(4);
       }
-      if (struct.isSetWaiting()) {
+      if (struct.isSetScheduleMillis()) {
         optionals.set(5);
       }
-      oprot.writeBitSet(optionals, 6);
+      if (struct.isSetDetails()) {
+        optionals.set(6);
+      }
+      if (struct.isSetWaiting()) {
+        optionals.set(7);
+      }
+      oprot.writeBitSet(optionals, 8);
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
@@ -1514,6 +1707,12 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetFormat()) {
         oprot.writeI32(struct.format);
       }
+      if (struct.isSetWallMillis()) {
+        oprot.writeI64(struct.wallMillis);
+      }
+      if (struct.isSetScheduleMillis()) {
+        oprot.writeI64(struct.scheduleMillis);
+      }
       if (struct.isSetDetails()) {
         struct.details.write(oprot);
       }
@@ -1542,7 +1741,7 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
         struct.setLoadIsSet(true);
         struct.report = iprot.readI64();
         struct.setReportIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(6);
+        java.util.BitSet incoming = iprot.readBitSet(8);
         if (incoming.get(0)) {
           {
             org.apache.thrift.protocol.TList _list85 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
@@ -1591,11 +1790,19 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           struct.setFormatIsSet(true);
         }
         if (incoming.get(4)) {
+          struct.wallMillis = iprot.readI64();
+          struct.setWallMillisIsSet(true);
+        }
+        if (incoming.get(5)) {
+          struct.scheduleMillis = iprot.readI64();
+          struct.setScheduleMillisIsSet(true);
+        }
+        if (incoming.get(6)) {
           struct.details = new ServerDetails();
           struct.details.read(iprot);
           struct.setDetailsIsSet(true);
         }
-        if (incoming.get(5)) {
+        if (incoming.get(7)) {
           {
             org.apache.thrift.protocol.TList _list95 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
             struct.waiting = new java.util.ArrayList<WaitingStart>(_list95.size);

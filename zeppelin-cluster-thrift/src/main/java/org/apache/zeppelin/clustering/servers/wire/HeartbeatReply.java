@@ -13,6 +13,7 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
   private static final org.apache.thrift.protocol.TField SESSION_OPEN_FIELD_DESC = new org.apache.thrift.protocol.TField("sessionOpen", org.apache.thrift.protocol.TType.BOOL, (short)1);
   private static final org.apache.thrift.protocol.TField REPORT_FIELD_DESC = new org.apache.thrift.protocol.TField("report", org.apache.thrift.protocol.TType.I64, (short)2);
   private static final org.apache.thrift.protocol.TField TIME_ZONE_FIELD_DESC = new org.apache.thrift.protocol.TField("timeZone", org.apache.thrift.protocol.TType.STRING, (short)3);
+  private static final org.apache.thrift.protocol.TField SCHEDULE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("scheduleMillis", org.apache.thrift.protocol.TType.I64, (short)20);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new HeartbeatReplyStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new HeartbeatReplyTupleSchemeFactory();
@@ -20,6 +21,7 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
   private boolean sessionOpen; // required
   private long report; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String timeZone; // optional
+  private long scheduleMillis; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -34,7 +36,11 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     /**
      * The leader's time zone, in which notes are scheduled on all servers.
      */
-    TIME_ZONE((short)3, "timeZone");
+    TIME_ZONE((short)3, "timeZone"),
+    /**
+     * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+     */
+    SCHEDULE_MILLIS((short)20, "scheduleMillis");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -56,6 +62,8 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
           return REPORT;
         case 3: // TIME_ZONE
           return TIME_ZONE;
+        case 20: // SCHEDULE_MILLIS
+          return SCHEDULE_MILLIS;
         default:
           return null;
       }
@@ -101,8 +109,9 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
   // isset id assignments
   private static final int __SESSIONOPEN_ISSET_ID = 0;
   private static final int __REPORT_ISSET_ID = 1;
+  private static final int __SCHEDULEMILLIS_ISSET_ID = 2;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.REPORT,_Fields.TIME_ZONE};
+  private static final _Fields[] optionals = {_Fields.REPORT,_Fields.TIME_ZONE,_Fields.SCHEDULE_MILLIS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -112,6 +121,8 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.TIME_ZONE, new org.apache.thrift.meta_data.FieldMetaData("timeZone", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.SCHEDULE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("scheduleMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(HeartbeatReply.class, metaDataMap);
   }
@@ -137,6 +148,7 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     if (other.isSetTimeZone()) {
       this.timeZone = other.timeZone;
     }
+    this.scheduleMillis = other.scheduleMillis;
   }
 
   @Override
@@ -151,6 +163,8 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     setReportIsSet(false);
     this.report = 0;
     this.timeZone = null;
+    setScheduleMillisIsSet(false);
+    this.scheduleMillis = 0;
   }
 
   /**
@@ -242,6 +256,35 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     }
   }
 
+  /**
+   * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+   */
+  public long getScheduleMillis() {
+    return this.scheduleMillis;
+  }
+
+  /**
+   * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+   */
+  public HeartbeatReply setScheduleMillis(long scheduleMillis) {
+    this.scheduleMillis = scheduleMillis;
+    setScheduleMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetScheduleMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field scheduleMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetScheduleMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID);
+  }
+
+  public void setScheduleMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __SCHEDULEMILLIS_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -269,6 +312,14 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
       }
       break;
 
+    case SCHEDULE_MILLIS:
+      if (value == null) {
+        unsetScheduleMillis();
+      } else {
+        setScheduleMillis((java.lang.Long)value);
+      }
+      break;
+
     }
   }
 
@@ -284,6 +335,9 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
 
     case TIME_ZONE:
       return getTimeZone();
+
+    case SCHEDULE_MILLIS:
+      return getScheduleMillis();
 
     }
     throw new java.lang.IllegalStateException();
@@ -303,6 +357,8 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
       return isSetReport();
     case TIME_ZONE:
       return isSetTimeZone();
+    case SCHEDULE_MILLIS:
+      return isSetScheduleMillis();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -347,6 +403,15 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
         return false;
     }
 
+    boolean this_present_scheduleMillis = true && this.isSetScheduleMillis();
+    boolean that_present_scheduleMillis = true && that.isSetScheduleMillis();
+    if (this_present_scheduleMillis || that_present_scheduleMillis) {
+      if (!(this_present_scheduleMillis && that_present_scheduleMillis))
+        return false;
+      if (this.scheduleMillis != that.scheduleMillis)
+        return false;
+    }
+
     return true;
   }
 
@@ -363,6 +428,10 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     hashCode = hashCode * 8191 + ((isSetTimeZone()) ? 131071 : 524287);
     if (isSetTimeZone())
       hashCode = hashCode * 8191 + timeZone.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetScheduleMillis()) ? 131071 : 524287);
+    if (isSetScheduleMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(scheduleMillis);
 
     return hashCode;
   }
@@ -401,6 +470,16 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
     }
     if (isSetTimeZone()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.timeZone, other.timeZone);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetScheduleMillis(), other.isSetScheduleMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetScheduleMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.scheduleMillis, other.scheduleMillis);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -446,6 +525,12 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
       } else {
         sb.append(this.timeZone);
       }
+      first = false;
+    }
+    if (isSetScheduleMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("scheduleMillis:");
+      sb.append(this.scheduleMillis);
       first = false;
     }
     sb.append(")");
@@ -522,6 +607,14 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 20: // SCHEDULE_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.scheduleMillis = iprot.readI64();
+                struct.setScheduleMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -559,6 +652,11 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetScheduleMillis()) {
+        oprot.writeFieldBegin(SCHEDULE_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.scheduleMillis);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -585,12 +683,18 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
       if (struct.isSetTimeZone()) {
         optionals.set(1);
       }
-      oprot.writeBitSet(optionals, 2);
+      if (struct.isSetScheduleMillis()) {
+        optionals.set(2);
+      }
+      oprot.writeBitSet(optionals, 3);
       if (struct.isSetReport()) {
         oprot.writeI64(struct.report);
       }
       if (struct.isSetTimeZone()) {
         oprot.writeString(struct.timeZone);
+      }
+      if (struct.isSetScheduleMillis()) {
+        oprot.writeI64(struct.scheduleMillis);
       }
     }
 
@@ -601,7 +705,7 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         struct.sessionOpen = iprot.readBool();
         struct.setSessionOpenIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(2);
+        java.util.BitSet incoming = iprot.readBitSet(3);
         if (incoming.get(0)) {
           struct.report = iprot.readI64();
           struct.setReportIsSet(true);
@@ -609,6 +713,10 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
         if (incoming.get(1)) {
           struct.timeZone = iprot.readString();
           struct.setTimeZoneIsSet(true);
+        }
+        if (incoming.get(2)) {
+          struct.scheduleMillis = iprot.readI64();
+          struct.setScheduleMillisIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

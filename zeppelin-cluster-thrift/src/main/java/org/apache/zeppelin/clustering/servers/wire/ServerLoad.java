@@ -26,6 +26,7 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private static final org.apache.thrift.protocol.TField CPU_SAMPLES_FIELD_DESC = new org.apache.thrift.protocol.TField("cpuSamples", org.apache.thrift.protocol.TType.LIST, (short)11);
   private static final org.apache.thrift.protocol.TField MACHINE_PROCESS_COUNT_FIELD_DESC = new org.apache.thrift.protocol.TField("machineProcessCount", org.apache.thrift.protocol.TType.I32, (short)12);
   private static final org.apache.thrift.protocol.TField GUESTS_FIELD_DESC = new org.apache.thrift.protocol.TField("guests", org.apache.thrift.protocol.TType.LIST, (short)13);
+  private static final org.apache.thrift.protocol.TField CLOCK_AHEAD_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("clockAheadMillis", org.apache.thrift.protocol.TType.I64, (short)20);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerLoadStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerLoadTupleSchemeFactory();
@@ -43,6 +44,7 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.Short> cpuSamples; // optional
   private int machineProcessCount; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> guests; // optional
+  private long clockAheadMillis; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -73,7 +75,11 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     /**
      * The interpreter groups of those that a server on another machine manages.
      */
-    GUESTS((short)13, "guests");
+    GUESTS((short)13, "guests"),
+    /**
+     * How far its wall clock is ahead of the time for schedules; negative if it is behind.
+     */
+    CLOCK_AHEAD_MILLIS((short)20, "clockAheadMillis");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -115,6 +121,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           return MACHINE_PROCESS_COUNT;
         case 13: // GUESTS
           return GUESTS;
+        case 20: // CLOCK_AHEAD_MILLIS
+          return CLOCK_AHEAD_MILLIS;
         default:
           return null;
       }
@@ -162,8 +170,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
   private static final int __PROCESSCOUNT_ISSET_ID = 1;
   private static final int __RUNCOUNT_ISSET_ID = 2;
   private static final int __MACHINEPROCESSCOUNT_ISSET_ID = 3;
+  private static final int __CLOCKAHEADMILLIS_ISSET_ID = 4;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.ATTACHED,_Fields.RUNS,_Fields.PROCESS_COUNT,_Fields.RUN_COUNT,_Fields.DETAILS,_Fields.WAITING,_Fields.CPU_SAMPLES,_Fields.MACHINE_PROCESS_COUNT,_Fields.GUESTS};
+  private static final _Fields[] optionals = {_Fields.ATTACHED,_Fields.RUNS,_Fields.PROCESS_COUNT,_Fields.RUN_COUNT,_Fields.DETAILS,_Fields.WAITING,_Fields.CPU_SAMPLES,_Fields.MACHINE_PROCESS_COUNT,_Fields.GUESTS,_Fields.CLOCK_AHEAD_MILLIS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -200,6 +209,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     tmpMap.put(_Fields.GUESTS, new org.apache.thrift.meta_data.FieldMetaData("guests", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.CLOCK_AHEAD_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("clockAheadMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerLoad.class, metaDataMap);
   }
@@ -272,6 +283,7 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       java.util.List<java.lang.String> __this__guests = new java.util.ArrayList<java.lang.String>(other.guests);
       this.guests = __this__guests;
     }
+    this.clockAheadMillis = other.clockAheadMillis;
   }
 
   @Override
@@ -298,6 +310,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     setMachineProcessCountIsSet(false);
     this.machineProcessCount = 0;
     this.guests = null;
+    setClockAheadMillisIsSet(false);
+    this.clockAheadMillis = 0;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -738,6 +752,35 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     }
   }
 
+  /**
+   * How far its wall clock is ahead of the time for schedules; negative if it is behind.
+   */
+  public long getClockAheadMillis() {
+    return this.clockAheadMillis;
+  }
+
+  /**
+   * How far its wall clock is ahead of the time for schedules; negative if it is behind.
+   */
+  public ServerLoad setClockAheadMillis(long clockAheadMillis) {
+    this.clockAheadMillis = clockAheadMillis;
+    setClockAheadMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetClockAheadMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __CLOCKAHEADMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field clockAheadMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetClockAheadMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __CLOCKAHEADMILLIS_ISSET_ID);
+  }
+
+  public void setClockAheadMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __CLOCKAHEADMILLIS_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -845,6 +888,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       }
       break;
 
+    case CLOCK_AHEAD_MILLIS:
+      if (value == null) {
+        unsetClockAheadMillis();
+      } else {
+        setClockAheadMillis((java.lang.Long)value);
+      }
+      break;
+
     }
   }
 
@@ -891,6 +942,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     case GUESTS:
       return getGuests();
 
+    case CLOCK_AHEAD_MILLIS:
+      return getClockAheadMillis();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -929,6 +983,8 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       return isSetMachineProcessCount();
     case GUESTS:
       return isSetGuests();
+    case CLOCK_AHEAD_MILLIS:
+      return isSetClockAheadMillis();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -1063,6 +1119,15 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         return false;
     }
 
+    boolean this_present_clockAheadMillis = true && this.isSetClockAheadMillis();
+    boolean that_present_clockAheadMillis = true && that.isSetClockAheadMillis();
+    if (this_present_clockAheadMillis || that_present_clockAheadMillis) {
+      if (!(this_present_clockAheadMillis && that_present_clockAheadMillis))
+        return false;
+      if (this.clockAheadMillis != that.clockAheadMillis)
+        return false;
+    }
+
     return true;
   }
 
@@ -1119,6 +1184,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
     hashCode = hashCode * 8191 + ((isSetGuests()) ? 131071 : 524287);
     if (isSetGuests())
       hashCode = hashCode * 8191 + guests.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetClockAheadMillis()) ? 131071 : 524287);
+    if (isSetClockAheadMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(clockAheadMillis);
 
     return hashCode;
   }
@@ -1261,6 +1330,16 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetClockAheadMillis(), other.isSetClockAheadMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetClockAheadMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.clockAheadMillis, other.clockAheadMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -1388,6 +1467,12 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       } else {
         sb.append(this.guests);
       }
+      first = false;
+    }
+    if (isSetClockAheadMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("clockAheadMillis:");
+      sb.append(this.clockAheadMillis);
       first = false;
     }
     sb.append(")");
@@ -1626,6 +1711,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 20: // CLOCK_AHEAD_MILLIS
+              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+                struct.clockAheadMillis = iprot.readI64();
+                struct.setClockAheadMillisIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -1766,6 +1859,11 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetClockAheadMillis()) {
+        oprot.writeFieldBegin(CLOCK_AHEAD_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.clockAheadMillis);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1822,7 +1920,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetGuests()) {
         optionals.set(8);
       }
-      oprot.writeBitSet(optionals, 9);
+      if (struct.isSetClockAheadMillis()) {
+        optionals.set(9);
+      }
+      oprot.writeBitSet(optionals, 10);
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
@@ -1881,6 +1982,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           }
         }
       }
+      if (struct.isSetClockAheadMillis()) {
+        oprot.writeI64(struct.clockAheadMillis);
+      }
     }
 
     @Override
@@ -1907,7 +2011,7 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           }
         }
         struct.setProcessesIsSet(true);
-        java.util.BitSet incoming = iprot.readBitSet(9);
+        java.util.BitSet incoming = iprot.readBitSet(10);
         if (incoming.get(0)) {
           {
             org.apache.thrift.protocol.TList _list132 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
@@ -1993,6 +2097,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
             }
           }
           struct.setGuestsIsSet(true);
+        }
+        if (incoming.get(9)) {
+          struct.clockAheadMillis = iprot.readI64();
+          struct.setClockAheadMillisIsSet(true);
         }
       } finally {
         prot.decrementRecursionDepth();

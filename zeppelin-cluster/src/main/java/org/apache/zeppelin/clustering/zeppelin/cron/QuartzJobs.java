@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import java.text.ParseException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Date;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.scheduler.CronJob;
 import org.quartz.CronExpression;
@@ -15,17 +17,20 @@ import org.quartz.CronTrigger;
 import org.quartz.JobBuilder;
 import org.quartz.JobDetail;
 import org.quartz.JobKey;
-import org.quartz.JobListener;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.Trigger;
 import org.quartz.TriggerBuilder;
 import org.quartz.TriggerKey;
 import org.quartz.impl.matchers.GroupMatcher;
+import org.quartz.listeners.SchedulerListenerSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the Quartz jobs of scheduled notes in the same way as Zeppelin. Any thread may call. */
+/**
+ * Keeps the schedules in Zeppelin's Quartz scheduler, which only stores them: see {@link
+ * Timetable}. Any thread may call.
+ */
 @TouchesZeppelin("run scheduled notes as Zeppelin does")
 public final class QuartzJobs {
 
@@ -35,17 +40,36 @@ public final class QuartzJobs {
   /** Null if Zeppelin schedules no notes. */
   private volatile Scheduler scheduler;
 
-  /**
-   * Also removes Zeppelin's listener, which measures jobs. A job ends before its run, and the
-   * listener would load the note on every server. {@link ZeppelinCron} records the metric instead.
-   */
+  private final AtomicBoolean changed = new AtomicBoolean(true);
+
+  /** Guarded by this. */
+  private Map<String, String> listed = Map.of();
+
+  /** Stops the firings of the scheduler, and follows its changes, which Zeppelin makes too. */
   public void started(Scheduler started) {
     try {
-      for (JobListener listener : started.getListenerManager().getJobListeners()) {
-        started.getListenerManager().removeJobListener(listener.getName());
-      }
+      started.standby();
+      started
+          .getListenerManager()
+          .addSchedulerListener(
+              new SchedulerListenerSupport() {
+                @Override
+                public void jobAdded(JobDetail job) {
+                  changed.set(true);
+                }
+
+                @Override
+                public void jobScheduled(Trigger trigger) {
+                  changed.set(true);
+                }
+
+                @Override
+                public void jobDeleted(JobKey job) {
+                  changed.set(true);
+                }
+              });
     } catch (SchedulerException e) {
-      LOGGER.warn("Listener of scheduled jobs not removed", e);
+      throw new IllegalStateException("Cannot take over Zeppelin's scheduler of notes", e);
     }
     scheduler = started;
   }
@@ -117,7 +141,7 @@ public final class QuartzJobs {
     }
   }
 
-  /** Quartz keeps no trigger for an expression that is invalid or has no further time. */
+  /** Quartz accepts no trigger for an expression that is invalid or has no further time. */
   private static boolean willFire(String cron) {
     try {
       return new CronExpression(cron).getNextValidTimeAfter(Date.from(Instant.now())) != null;
@@ -131,22 +155,25 @@ public final class QuartzJobs {
   }
 
   /** The cron expression of each scheduled note. */
-  Map<String, String> expressions() {
+  synchronized Map<String, String> expressions() {
     Scheduler present = scheduler;
-    Map<String, String> expressions = new TreeMap<>();
+    if (present == null || !changed.getAndSet(false)) {
+      return listed;
+    }
     try {
-      if (present != null) {
-        for (TriggerKey key : present.getTriggerKeys(GroupMatcher.anyTriggerGroup())) {
-          Trigger trigger = present.getTrigger(key);
-          if (trigger instanceof CronTrigger) {
-            expressions.put(
-                trigger.getJobKey().getName(), ((CronTrigger) trigger).getCronExpression());
-          }
+      Map<String, String> expressions = new TreeMap<>();
+      for (TriggerKey key : present.getTriggerKeys(GroupMatcher.anyTriggerGroup())) {
+        Trigger trigger = present.getTrigger(key);
+        if (trigger instanceof CronTrigger) {
+          expressions.put(
+              trigger.getJobKey().getName(), ((CronTrigger) trigger).getCronExpression());
         }
       }
+      listed = Collections.unmodifiableMap(expressions);
     } catch (SchedulerException e) {
+      changed.set(true);
       LOGGER.warn("Schedules not listed", e);
     }
-    return expressions;
+    return listed;
   }
 }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.Change;
@@ -22,6 +21,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -34,7 +34,6 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
-import org.quartz.JobExecutionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +58,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private final ZeppelinCron local;
   private final CronCoordinator firings;
   private final ScheduleZone zone;
+  private final boolean enabled;
   private final boolean logins;
   private final String adminRole;
 
@@ -71,8 +71,13 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Notes whose schedule is read when they move. */
   private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
-  /** Omitted firings are recorded up to this time. Only the timer uses it. */
-  private Instant checked = Instant.now();
+  /** Its own lane, because the timer waits for the storage. Only it uses the next two fields. */
+  private final ScheduledExecutorService ticks = DaemonThreads.scheduler("cluster-cron-ticks");
+
+  private final Timetable timetable = new Timetable();
+
+  /** Omitted firings are recorded up to this time; null before the first tick. */
+  private Instant checked;
 
   public ScheduledNotes(
       ClusterServices services,
@@ -87,6 +92,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.notes = notes;
     this.owners = open.owners();
     this.jobs = jobs;
+    this.enabled = services.settings().zeppelin().isZeppelinNotebookCronEnable();
     this.logins = !services.settings().zeppelin().getShiroPath().isBlank();
     this.adminRole = services.settings().adminRole();
     this.zone = services.servers().scheduleZone();
@@ -105,6 +111,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Starts to follow the log. Call before this server's session is opened. */
   public void start() {
     firings.start();
+    if (enabled) {
+      DaemonThreads.offer(ticks, this::tick);
+    }
     ignored.addAll(local.ignoredAtStart());
     DaemonThreads.repeat(
         timer,
@@ -122,9 +131,6 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
         () -> {
           if (jobs.isStarted() && servers.session().isPresent()) {
             local.stored().run();
-            Instant now = Instant.now();
-            local.recordOmitted(checked, now);
-            checked = now;
           }
         },
         0,
@@ -158,27 +164,21 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     return local.schedules();
   }
 
-  /**
-   * Passes on the firing of a job. Does not wait for the run: if the scheduler has no free thread,
-   * it merges or drops firings.
-   *
-   * @param joined waits until this server has joined the cluster
-   */
-  public static void fires(Supplier<ScheduledNotes> joined, JobExecutionContext context) {
-    // Zeppelin's listener, until it is removed, fails without a result.
-    context.setResult("skipped");
-    try {
-      joined.get().fires(context);
-    } catch (RuntimeException e) {
-      LOGGER.warn("Firing skipped on this server: {}", context, e);
-    }
+  /** Runs at the beginning of each second of the cluster's time. */
+  private void tick() {
+    ScheduleClock clock = servers.scheduleClock();
+    long rest = Timetable.STEP_MILLIS - clock.estimate() % Timetable.STEP_MILLIS;
+    DaemonThreads.offer(ticks, this::tick, rest, TimeUnit.MILLISECONDS);
+    clock.now().ifPresent(this::fireUntil);
   }
 
-  private void fires(JobExecutionContext context) {
-    if (!zone.isOwn() && !SchedulePoint.isDue(context, zone.present())) {
-      return;
+  private void fireUntil(long nowMillis) {
+    timetable.advance(jobs.expressions(), zone.present(), nowMillis, firings::onFiring);
+    if (servers.session().isPresent()) {
+      Instant now = Instant.ofEpochMilli(nowMillis);
+      local.recordOmitted(checked == null ? now : checked, now);
+      checked = now;
     }
-    firings.onFiring(context.getJobDetail().getKey().getName(), SchedulePoint.of(context));
   }
 
   /** Called before a paragraph is sent to an interpreter. */
@@ -306,6 +306,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
 
   @Override
   public void close() {
+    ticks.shutdownNow();
     timer.shutdownNow();
     firings.close();
   }

@@ -280,15 +280,16 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   /** The schedules of the notes that are not in the trash. */
   List<Schedule> schedules() {
+    Instant now = Instant.ofEpochMilli(services.servers().scheduleClock().estimate());
     List<Schedule> schedules = new ArrayList<>();
     jobs.expressions()
         .forEach(
             (noteId, cron) -> {
               if (present(noteId)) {
-                schedules.add(
-                    new Schedule(noteId, cron, next(cron, zone.present(), Instant.now())));
+                schedules.add(new Schedule(noteId, cron, next(cron, zone.present(), now)));
               }
             });
+    schedules.removeIf(schedule -> schedule.nextMillis() == 0);
     return schedules;
   }
 

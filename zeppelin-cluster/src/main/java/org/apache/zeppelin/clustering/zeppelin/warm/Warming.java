@@ -316,7 +316,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
       if (note.isPresent()) {
         AuthenticationInfo user = ZeppelinRuns.userOfSchedule(note.get());
         String start = runs.startTime(schedule.nextMillis());
-        long rest = schedule.nextMillis() - System.currentTimeMillis();
+        long rest = schedule.nextMillis() - services.servers().scheduleClock().estimate();
         Map<String, String> groups = forecast.groups(note.get(), user.getUser(), start);
         forecast
             .named(note.get())

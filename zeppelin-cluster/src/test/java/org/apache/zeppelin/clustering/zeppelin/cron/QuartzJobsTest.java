@@ -10,17 +10,17 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
-import java.util.List;
+import java.util.Map;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 import org.quartz.CronTrigger;
+import org.quartz.JobDetail;
 import org.quartz.JobKey;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.TriggerKey;
 import org.quartz.impl.DirectSchedulerFactory;
-import org.quartz.listeners.BroadcastJobListener;
 
 /** Jobs in a real scheduler that is not started. */
 public class QuartzJobsTest {
@@ -63,12 +63,26 @@ public class QuartzJobsTest {
     assertNull(schedule());
   }
 
-  /** It would count each firing on each server, with the duration of a job that does not wait. */
+  /** It would fire by the clock of this machine, and delete a schedule after its last time. */
   @Test
-  public void zeppelinsListenerIsRemoved() throws SchedulerException {
-    scheduler.getListenerManager().addJobListener(new BroadcastJobListener("metric"));
+  public void theSchedulerDoesNotFire() throws SchedulerException {
+    scheduler.start();
     jobs.started(scheduler);
-    assertEquals(List.of(), scheduler.getListenerManager().getJobListeners());
+    assertTrue(scheduler.isInStandbyMode());
+  }
+
+  @Test
+  public void theListFollowsAllChanges() throws SchedulerException {
+    assertEquals(Map.of(NOTE, "0 0 5 * * ?"), jobs.expressions());
+    jobs.schedule(NOTE, "0 0 6 * * ?");
+    assertEquals(Map.of(NOTE, "0 0 6 * * ?"), jobs.expressions());
+    // As Zeppelin does.
+    CronTrigger trigger = (CronTrigger) scheduler.getTrigger(TRIGGER);
+    JobDetail job = scheduler.getJobDetail(trigger.getJobKey());
+    scheduler.deleteJob(job.getKey());
+    assertEquals(Map.of(), jobs.expressions());
+    scheduler.scheduleJob(job, trigger);
+    assertEquals(Map.of(NOTE, "0 0 6 * * ?"), jobs.expressions());
   }
 
   @Test
