@@ -99,8 +99,11 @@ public class FirstDayIT {
             home + ":zeppelin.cluster.weight=0.001")) {
       ann = cluster.asSoonAsPossible(3, "ann", "spring");
       ann.awaitOnline(3);
-      String status = ann.get(other, "/cluster/status").toString();
-      assertTrue(status, status.contains("is held on " + ann.host(home)));
+      // With a shared storage, another server can list the notes before their home does.
+      ann.await(
+          "the home",
+          () -> ann.get(other, "/cluster/status").toString(),
+          status -> status.contains("is held on " + ann.host(home)));
       assertFormerResults("by hand");
       onASchedule();
       underFullCpu();

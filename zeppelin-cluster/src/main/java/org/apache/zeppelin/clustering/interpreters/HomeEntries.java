@@ -139,9 +139,12 @@ public final class HomeEntries {
     }
   }
 
-  /** Like {@link #bring}, but only in a cluster that has no home for its shared processes. */
+  /** Like {@link #bring}, unless another server was first, or this one joins a cluster in use. */
   public void bringFirst(String server, Collection<String> noteIds) {
-    if (machines(metadata.latest(), Scopes.SHARED).isEmpty()) {
+    MetadataView view = metadata.latest();
+    long joined = view.read(Keys.server(server), Entry::getEpoch).orElse(Long.MAX_VALUE);
+    if (ofBroughtNotes(view).isEmpty()
+        && view.list(Keys.HOME_PREFIX).stream().allMatch(home -> home.getEpoch() > joined)) {
       bring(server, noteIds, List.of());
     }
   }

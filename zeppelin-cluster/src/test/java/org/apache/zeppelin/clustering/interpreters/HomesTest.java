@@ -367,4 +367,21 @@ public class HomesTest {
       assertFalse(error, HomeHints.mayLackFile(error));
     }
   }
+
+  @Test
+  public void withASharedStorageAnEarlyRunDoesNotDecideAndALaterServerTakesNothing()
+      throws IOException {
+    GroupRequest request = byHand("ann", "N", SHARED);
+    metadata.setOwners("N", "ann");
+    assertEquals("c", start(request));
+    entries.bringFirst("a:1", List.of("N"));
+    assertEquals("a", start(request));
+
+    entries.release(any -> true);
+    assertEquals("c", start(request));
+    members.add("d:1");
+    server("d", ServerState.ONLINE, 0, 0);
+    entries.bringFirst("d:1", List.of("N"));
+    assertEquals("c", start(request));
+  }
 }
