@@ -259,6 +259,10 @@ scenario('"Run all" begins once, and leaves the title of a colleague', (world, t
 
 for (const [name, act, meanwhile, reason] of [
   ['"Run all" of other code', runAll, (tab) => tab.type('n2', 'y'), /changed the code/],
+  ['"Run all" of other paragraphs', runAll, (tab) => tab.commit({...tab.editor('n2'), config: {enabled: false}}), /disabled/],
+  ['a run behind a refused one', (tab) => [tab.run('n1'), tab.run('n2')], (tab) => tab.type('n1', 'y'), /before it was refused/],
+  ['a removal behind a refused copy', (tab) => [tab.send('COPY_PARAGRAPH', {index: 1}), tab.send('PARAGRAPH_REMOVE', {id: 'n1'})],
+    (tab) => tab.send('MOVE_PARAGRAPH', {id: 'n1', index: 1}), /The copy/],
   ['a cancellation of a later run', (tab) => tab.send('CANCEL_PARAGRAPH', {id: 'n1'}), (tab) => tab.run('n1'), /has ended/],
   ['the clearing of a later result', (tab) => tab.send('PARAGRAPH_CLEAR_OUTPUT', {id: 'n1'}), (tab) => tab.run('n1'), /has ended/],
   ['an insertion between former neighbours', (tab) => tab.send('INSERT_PARAGRAPH', {index: 1}),
@@ -281,6 +285,37 @@ scenario('two pages that return at the same moment keep the changes of each othe
   world.settle();
   const [{title, settings}] = world.owner.note.paragraphs;
   assert.deepEqual([title, settings.params], ['mine', {value: 'theirs'}]);
+});
+
+scenario('text is kept that has reached the owner after the removal of its paragraph', (world, tab, colleague) => {
+  tab.connection.fault = 'deaf';
+  colleague.send('PARAGRAPH_REMOVE', {id: 'n1'});
+  world.deliver();
+  tab.type('n1', 'mine');
+  world.deliver();
+  apart(world, tab, () => {});
+  assert.deepEqual(world.texts(), ['mine', 'x']);
+});
+
+scenario('a start is no repetition after another run or form value', (world, tab) => {
+  apart(world, tab, () => {
+    ['n1', 'n2', 'n1'].forEach((id) => tab.run(id));
+    tab.send('SAVE_NOTE_FORMS', {noteId: 'n', noteParams: {a: 1}});
+    tab.run('n1');
+  });
+  assert.deepEqual(world.owner.runs.map(({id}) => id), ['n1', 'n2', 'n1', 'n1']);
+});
+
+scenario('a conflict lasts until one of its lines is deleted', (world, tab, colleague) => {
+  tab.type('n1', 'x\nend');
+  world.settle();
+  apart(world, tab, () => tab.type('n1', 'mine\nend'), () => colleague.type('n1', 'theirs\nend'));
+  for (const text of ['theirs\nmine\nen', 'mine\nen']) {
+    tab.type('n1', text);
+    tab.run('n1');
+    world.settle();
+  }
+  assert.deepEqual(world.owner.runs.map(({paragraph}) => paragraph), ['mine\nen']);
 });
 
 scenario('an insertion follows its neighbour', (world, tab, colleague) => {

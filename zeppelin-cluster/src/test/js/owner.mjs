@@ -2,7 +2,7 @@
 /* A model of the server's side: PageTurns, PageLedger, and Zeppelin's handling of a message. */
 
 import assert from 'node:assert/strict';
-import {applyPatch, digest} from './script.mjs';
+import {applyPatch, digest, signsIn} from './script.mjs';
 
 /** @import {Connection} from './tab.mjs' */
 
@@ -78,7 +78,7 @@ export class Owner {
   }
 
   execute(paragraph, data) {
-    if (paragraph.config?.clusterConflict === digest(data.paragraph)) {
+    if (signsIn(data.paragraph, paragraph.config?.clusterConflict)) {
       paragraph.results = 'two versions';
     } else {
       paragraph.results = data.paragraph;

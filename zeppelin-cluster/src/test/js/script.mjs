@@ -12,5 +12,5 @@ const names = source.match(/(?<=^export \w+ )\w+/gm);
 const line = source.replace(/\/\*[* ].*?\*\//gs, '').replace(/^(import .*|export )/gm, '').replace(/\s*\n\s*/g, ' ');
 
 export const {
-  applyPatch, changed, differences, digest, Exchange, fillIn, follow, hunks, Link, longTexts, makePatch, merge,
+  applyPatch, changed, differences, digest, Exchange, fillIn, follow, hunks, Link, longTexts, makePatch, merge, signsIn,
 } = runInThisContext(`(function () {'use strict';${line} return {${names}};})()`);

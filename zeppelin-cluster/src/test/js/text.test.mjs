@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {trials} from './random.mjs';
-import {applyPatch, changed, hunks, makePatch, merge} from './script.mjs';
+import {applyPatch, changed, digest, hunks, makePatch, merge} from './script.mjs';
 
 const PIECES = ['a', 'b', 'word', ' ', '\r\n', '%20', '+', '@@', '\u00e4', '\u{1f600}', '\u{1f601}', '\u{1fa00}'];
 
@@ -52,12 +52,22 @@ test('a merge invents no word', () => trials(3000, (random) => {
     JSON.stringify([base, mine, theirs]));
 }));
 
+test('two deleted line ends do not join words', () => {
+  assert.doesNotMatch(merge('222\n\n1 ', '222\n1 ', '2222\n1 ').text, /21/);
+});
+
+test('two moves of a line, and two changes of an indentation, are conflicts', () => {
+  assert.ok(merge('a\nrun()\nb\nc\nd\n', 'a\nb\nc\nrun()\nd\n', 'a\nb\nc\nd\nrun()\n').conflict);
+  assert.equal(merge('  a', '    a', '      a').text, '      a\n    a');
+});
+
 test('a word and a line that are added at the same end are no conflict', () => {
   assert.deepEqual(merge('a', 'a b', 'a\nc'), {text: 'a b\nc', conflict: false});
 });
 
 test('two replacements of a word give both lines', () => {
-  assert.deepEqual(merge('a\nx = cat', 'a\nx = cow', 'a\nx = hut'), {text: 'a\nx = hut\nx = cow', conflict: true});
+  assert.deepEqual(merge('a\nx = cat', 'a\nx = cow', 'a\nx = hut'), {text: 'a\nx = hut\nx = cow', conflict: true,
+    seams: [`${digest('x = hut')}+${digest('x = cow')}`]});
 });
 
 test('line ends of Windows are no change', () => {

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import {Random} from './random.mjs';
 
-const CODE = '%sample echo\n';
+const CODE = '%sample echo 0\n';
 const FORM = '%md ${value=0}';
 
 /** Who has page "b", and whether the note is personalised. */
@@ -266,13 +266,14 @@ export const SITUATIONS = {
     await has({text: '%md 10123456789 12'});
   }, true),
 
-  'two limits are a conflict, which nobody runs unseen': situation({text: `${CODE}limit=100`}, async ({stage, a, b, has, id}) => {
+  'two limits are a conflict, which nobody runs unseen': situation({text: `${CODE}echo limit=100`}, async ({stage, a, b, has, id}) => {
     await stage.cut('a', 'closed');
     await a('type', '0');
     await b('type', '\b\b\b200');
     await b('leave');
     await stage.mend('a');
-    await has({text: `${CODE}limit=200\nlimit=1000`});
+    await has({text: `${CODE}echo limit=200\necho limit=1000`});
+    await a('typeOn', '0');
     await b('run');
     assert.match(await stage.notices('b'), /both versions.*was not run/s);
     assert.equal(await stage.result(id), '');
@@ -281,7 +282,7 @@ export const SITUATIONS = {
     await stage.settle();
     assert.match(await stage.notices('a'), /both versions/);
     await a('run');
-    await stage.until(async () => assert.match(await stage.result(id), /limit=1000/));
+    await stage.until(async () => assert.match(await stage.result(id), /limit=10000/));
   }),
 
   'a removal spares what a colleague has written': situation({text: ''}, async ({stage, a, b, has}) => {

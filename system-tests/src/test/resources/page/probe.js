@@ -80,7 +80,8 @@
         record('>', `${op} ${cluster} ${JSON.stringify(data)}`);
       }
       if (!this.mute) {
-        super.send(text);
+        /* A test that loses the answer needs the change to be executed, however long the page has been deaf. */
+        super.send(this.deaf ? text.replace(/,"clusterBeats":\d+/, '') : text);
       }
     }
   };

@@ -44,6 +44,11 @@ final class NoteHooks {
             .in("notebook.Note")
             .method("toJson", new String[0])
             .advice("NotebookHooks$Serialize"));
+    hooks.add(
+        Hook.forPurpose("give a clone no receipts of pages")
+            .in("notebook.Note")
+            .method("setInfo", "java.util.Map")
+            .advice("NotebookHooks$CloneInfo"));
     for (String parser : List.of("notebook.Note", "notebook.GsonNoteParser")) {
       hooks.add(
           Hook.forPurpose("keep the personalised paragraphs of a note for its next owner")

@@ -55,6 +55,18 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin sets the map only for a clone, to a copy of that of the original. */
+  static final class CloneInfo {
+    private CloneInfo() {}
+
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(0) Map<String, Object> info) {
+      if (ClusterHooks.cluster() != null && info != null) {
+        info.remove("clusterReceipts");
+      }
+    }
+  }
+
   static final class Parse {
     private Parse() {}
 

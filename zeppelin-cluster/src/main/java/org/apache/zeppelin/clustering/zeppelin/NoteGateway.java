@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.Requester;
+import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
@@ -149,7 +150,7 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public String serialized(Note note, String json) {
     boolean stores = saving.isSet() || PersonalCopies.inTransfer();
-    return stores ? StoredJobs.storedText(note).orElse(json) : json;
+    return stores ? StoredJobs.storedText(note).orElse(json) : PageReceipts.leaveOut(json);
   }
 
   @Override

@@ -432,7 +432,7 @@ public final class GitMirror {
       long version = entry.get().getVersion();
       Map.Entry<Long, ObjectId> text = texts.get(noteId);
       if (text == null || text.getKey() != version || !branch.isStored(text.getValue())) {
-        text = Map.entry(version, branch.store(NoteFiles.ascii(source.text(noteId, pointer))));
+        text = Map.entry(version, branch.store(NoteFiles.exported(source.text(noteId, pointer))));
         texts.put(noteId, text);
       }
       if (pointer.isSetRevisions() && !pointer.getRevisions().equals(lists.get(noteId))) {
@@ -461,7 +461,7 @@ public final class GitMirror {
     }
 
     private ObjectId store(String noteId, SegmentPointer text) throws IOException {
-      return branch.store(NoteFiles.ascii(source.read(noteId, text)));
+      return branch.store(NoteFiles.exported(source.read(noteId, text)));
     }
   }
 }

@@ -274,7 +274,7 @@ public final class NoteBackup {
 
     private void writeFile(String noteId, String path, byte[] text, long millis)
         throws IOException {
-      byte[] ascii = NoteFiles.ascii(text);
+      byte[] ascii = NoteFiles.exported(text);
       notes.write(noteId, path, ascii, millis);
       texts.put(noteId, NoteFiles.sum(ascii));
       damaged.remove(noteId);
@@ -336,7 +336,7 @@ public final class NoteBackup {
       for (StoredRevision revision : Pointers.revisions(list.get())) {
         Optional<byte[]> text = read(noteId, content, revision.getNote());
         if (text.isPresent()) {
-          git.add(notes.name(noteId, path), revision, NoteFiles.ascii(text.get()));
+          git.add(notes.name(noteId, path), revision, NoteFiles.exported(text.get()));
         } else {
           lacks.add(note + "its revision \"" + revision.getMessage() + "\" is lost");
         }

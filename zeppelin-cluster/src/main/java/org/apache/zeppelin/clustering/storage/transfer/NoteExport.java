@@ -224,7 +224,8 @@ public final class NoteExport implements AutoCloseable {
           return;
         }
         byte[] text = texts.read(noteId, content.get().getValue().getContent());
-        files.write(noteId, path.get(), NoteFiles.ascii(text), content.get().getModifiedMillis());
+        files.write(
+            noteId, path.get(), NoteFiles.exported(text), content.get().getModifiedMillis());
       }
     }
     changes.remove(noteId);

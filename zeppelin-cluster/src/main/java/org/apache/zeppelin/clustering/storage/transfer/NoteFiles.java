@@ -61,6 +61,11 @@ public final class NoteFiles {
     return Hashing.sha256().hashBytes(content).toString();
   }
 
+  /** Returns a stored note as it belongs in a file for people. */
+  static byte[] exported(byte[] json) {
+    return ascii(PageReceipts.leaveOut(json));
+  }
+
   /**
    * Returns the same JSON with escapes for all characters outside ASCII. Zeppelin reads its files
    * in the encoding of its settings or of its locale.

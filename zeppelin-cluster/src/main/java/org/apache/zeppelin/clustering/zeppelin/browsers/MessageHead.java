@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import com.google.common.primitives.Longs;
 import com.google.gson.JsonParseException;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -20,7 +21,15 @@ import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 public final class MessageHead {
 
   private static final Set<String> PARTS =
-      Set.of("op", "principal", "ticket", "roles", "cluster", "clusterRun");
+      Set.of(
+          "op",
+          "principal",
+          "ticket",
+          "roles",
+          "clusterBeats",
+          "clusterSeen",
+          "cluster",
+          "clusterRun");
   private static final String DATA = "data";
   private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "known");
 
@@ -103,6 +112,16 @@ public final class MessageHead {
 
   public Optional<String> ticket() {
     return part("ticket");
+  }
+
+  /** The number of heartbeats that the page had received; empty if the message may be late. */
+  Optional<Long> beats() {
+    return part("clusterBeats").map(Longs::tryParse);
+  }
+
+  /** What the page had seen when it sent a change. */
+  Optional<String> seen() {
+    return part("clusterSeen");
   }
 
   /** The sender's roles as a JSON array, according to the browser. */

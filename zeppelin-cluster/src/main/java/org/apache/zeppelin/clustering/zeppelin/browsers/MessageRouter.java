@@ -126,6 +126,11 @@ public final class MessageRouter {
       if (!turns.begin(head.mark(), head.operation(), out -> ZeppelinBrowser.send(socket, out))) {
         return Optional.empty();
       }
+      head.seen().ifPresent(turns::hasSeen);
+      if (head.beats().filter(beats -> links.isOverdue(socket, beats)).isPresent()) {
+        turns.again();
+        return Optional.empty();
+      }
       Optional<TicketContainer.Entry> sender =
           browsers.isRemote(socket) ? passedOn(head) : tickets.apply(head);
       if (sender.isEmpty()) {

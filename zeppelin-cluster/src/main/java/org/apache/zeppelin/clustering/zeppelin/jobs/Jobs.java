@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
+import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -262,6 +263,9 @@ public final class Jobs {
               ? ((RemoteInterpreter) interpreter).getSessionId()
               : "",
           permitted);
+      if (started.isEnabled()) {
+        Conflicts.objection(started.getText(), shown.getConfig()).ifPresent(record::forbid);
+      }
     } catch (InterpreterNotFoundException | RuntimeException e) {
       // The job fails in the same way when it is queued, unless the interpreter is added meanwhile.
       record.forbid("The paragraph was not run: " + e.getMessage());

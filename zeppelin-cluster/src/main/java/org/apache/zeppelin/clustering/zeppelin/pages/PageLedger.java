@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  * <p>Thread-safe. Has no clock.
  */
 final class PageLedger {
-  /** The note keeps the numbers of so many pages: those that have changed it last. */
+  /**
+   * The note keeps the numbers of so many pages: those that have changed it last. The same limit is
+   * in exchange.js.
+   */
   static final int SAVED_PAGES = 16;
 
   private static final int OPEN_PAGES = 10_000;
@@ -30,6 +33,9 @@ final class PageLedger {
 
   private final Map<String, Long> rounds = new LinkedHashMap<>();
   private final Set<String> changing = new HashSet<>();
+
+  /** The pages whose round has begun after the last {@link #overtake} of another page. */
+  private final Set<String> current = new HashSet<>();
 
   /**
    * @param saved an earlier result of {@link #text}; anything else is ignored
@@ -48,6 +54,10 @@ final class PageLedger {
       return false;
     }
     put(rounds, page, round);
+    current.add(page);
+    if (current.size() > OPEN_PAGES) {
+      current.retainAll(rounds.keySet());
+    }
     return !changing.contains(page);
   }
 
@@ -58,6 +68,15 @@ final class PageLedger {
   /** Returns true if the change may be executed. {@link #end} must follow. */
   synchronized boolean begin(String page, long round, long number) {
     return isOpen(page, round) && number > last(page) && changing.add(page);
+  }
+
+  /** This page makes a change that the requests of the others may not allow for. */
+  synchronized void overtake(String page) {
+    current.retainAll(Set.of(page));
+  }
+
+  synchronized boolean isOvertaken(String page) {
+    return !current.contains(page);
   }
 
   synchronized void end(String page) {

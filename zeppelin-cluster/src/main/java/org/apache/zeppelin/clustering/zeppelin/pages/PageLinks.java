@@ -46,6 +46,9 @@ public final class PageLinks implements AutoCloseable {
   /** A client without the script gets heartbeats so long after its last message. */
   private static final int SILENT_SECONDS = 300;
 
+  /** A page gives its connection up if it misses more heartbeats. */
+  private static final int MISSED_BEATS = 3;
+
   private final Supplier<State> state;
   private final Supplier<List<NotebookSocket>> connected;
   private final Pong pong;
@@ -75,6 +78,7 @@ public final class PageLinks implements AutoCloseable {
 
   private static final class Link {
     private final AtomicInteger silentSeconds = new AtomicInteger();
+    private final AtomicLong beats = new AtomicLong();
     private final AtomicBoolean ponging = new AtomicBoolean();
     private final AtomicBoolean toldToReopen = new AtomicBoolean();
     private volatile boolean scripted;
@@ -110,6 +114,7 @@ public final class PageLinks implements AutoCloseable {
     for (NotebookSocket socket : connected.get()) {
       Link link = link(socket);
       if (link.scripted) {
+        link.beats.incrementAndGet();
         send(socket, heartbeat);
       } else if (link.silentSeconds.incrementAndGet() < SILENT_SECONDS
           && !link.ponging.getAndSet(true)) {
@@ -144,6 +149,7 @@ public final class PageLinks implements AutoCloseable {
     if (hello) {
       link.scripted = true;
       link.opensItself = true;
+      link.beats.incrementAndGet();
       send(socket, heartbeat());
     }
     return hello;
@@ -159,6 +165,16 @@ public final class PageLinks implements AutoCloseable {
     link.opensItself = link.scripted && marked;
     link.known = link.opensItself ? known : "";
     link.toldToReopen.set(false);
+  }
+
+  /**
+   * True for a change that the network has held up. The note may have changed since, or the user
+   * may have cancelled it.
+   *
+   * @param beats the number of heartbeats that the page had received when it sent the change
+   */
+  public boolean isOverdue(NotebookSocket socket, long beats) {
+    return link(socket).beats.get() - beats > MISSED_BEATS;
   }
 
   /** True if the page keeps its unsaved changes, and tells its user about them. */

@@ -77,6 +77,7 @@ public final class PageTurns {
     private final String operation;
     private final Consumer<String> out;
     private boolean objected;
+    private Seen seen = Seen.ANYTHING;
 
     // Null until the message is admitted to a note.
     private Note note;
@@ -107,6 +108,17 @@ public final class PageTurns {
       if (desk != null && desk.content.getReadHoldCount() > 0) {
         desk.content.readLock().unlock();
       }
+    }
+
+    private boolean isPatch() {
+      return operation.equals("PATCH_PARAGRAPH");
+    }
+
+    /** After an outage, all pages send at once. For a patch, the digest of its text is enough. */
+    private boolean missesChanges() {
+      return seen.hasDigests() && paragraph != null
+          ? seen.misses(paragraph.getTitle(), paragraph.settings.getParams())
+          : seen.isLate() && !isPatch() && desk.ledger.isOvertaken(page);
     }
 
     private void tell(Outcome outcome, Map<String, ?> details) {
@@ -163,6 +175,11 @@ public final class PageTurns {
     }
   }
 
+  /** Call this before {@link #admit} with the field that {@link Seen} reads. */
+  public void hasSeen(String field) {
+    Optional.ofNullable(turns.get()).ifPresent(turn -> turn.seen = new Seen(field));
+  }
+
   public boolean isMarked() {
     return turns.get() != null;
   }
@@ -210,14 +227,17 @@ public final class PageTurns {
       // The page forgets the changes up to this number.
       save(turn.note);
     }
-    turn.tell(Outcome.OPENING, Map.of("saved", last));
+    turn.tell(Outcome.OPENING, Map.of("saved", last, "pages", turn.desk.ledger.text()));
     return true;
   }
 
   private boolean change(Turn turn) throws IOException {
     turn.changes = turn.desk.ledger.begin(turn.page, turn.mark.round, turn.mark.number);
-    if (!turn.changes) {
+    if (!turn.changes || turn.missesChanges()) {
       return again();
+    }
+    if (turn.seen.isLate() || !turn.isPatch()) {
+      turn.desk.ledger.overtake(turn.page);
     }
     turn.previous = turn.desk.ledger.last(turn.page);
     Map<String, String> other = turn.textUnless(turn.mark.before);
@@ -248,7 +268,8 @@ public final class PageTurns {
     return note.isRemoved() || !owners.owns(note.getId());
   }
 
-  private boolean again() {
+  /** Ends the turn of a message that the page must check and send again. Returns false. */
+  public boolean again() {
     end(Outcome.AGAIN, "");
     return false;
   }

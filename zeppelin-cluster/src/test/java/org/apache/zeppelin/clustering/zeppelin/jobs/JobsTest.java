@@ -129,6 +129,21 @@ public class JobsTest {
   }
 
   @Test
+  public void textWithAConflictRunsOnlyAfterItsCorrection() throws Throwable {
+    // As the script of a page saves it.
+    note.getParagraph("p")
+        .setConfig(
+            Map.of("clusterConflict", "7.1mjtapj.6no64c 3.1o74sbe.1n7lz4m+3.1nx56mf.dnoie7"));
+    start("ann", "p", "x=1\nx=2", null);
+    assertTrue(runNext().contains("two versions"));
+    start("ann", "p", "y\nx=1\nx=23\nz", null);
+    assertTrue(runNext().contains("two versions"));
+    start("ann", "p", "x=2", null);
+    runNext();
+    assertEquals(List.of("ann x=2"), executed);
+  }
+
+  @Test
   public void jobsHaveTheCodeUserAndValuesOfTheirStartOnAnyOwner() throws Throwable {
     for (boolean moves : List.of(false, true)) {
       executed.clear();

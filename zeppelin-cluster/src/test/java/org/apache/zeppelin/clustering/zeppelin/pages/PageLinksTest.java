@@ -54,6 +54,17 @@ public class PageLinksTest {
   }
 
   @Test
+  public void changeIsOverdueWhenItsPageHasGivenUpTheConnection() {
+    for (int missed = 0; missed <= 3; missed++) {
+      assertFalse(links.isOverdue(page, 1));
+      links.beat();
+    }
+    assertTrue(links.isOverdue(page, 1));
+    // The owner sends no heartbeats to the page of another server.
+    assertFalse(links.isOverdue(other, 1));
+  }
+
+  @Test
   public void partsHaveWholeCharacters() {
     String start = "x".repeat(PageLinks.PART_CHARS - 1);
     assertTrue(links.rewrites(page, start + "\ud83d\ude00"));

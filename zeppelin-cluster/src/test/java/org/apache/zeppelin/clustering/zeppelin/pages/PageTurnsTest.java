@@ -148,6 +148,35 @@ public class PageTurnsTest {
   }
 
   @Test
+  public void changeThatHasWaitedNeedsARoundAfterTheChangesOfOtherPages() throws IOException {
+    user = "bob";
+    open(1);
+    assertTrue(commitLate("change page 1 2"));
+    assertTrue(commitLate("change page 1 3"));
+    user = "ann";
+    assertFalse(commitLate("change page 1 2"));
+    open(3);
+    user = "bob";
+    type("change page 1 4");
+    user = "ann";
+    assertTrue(commitLate("change page 3 4"));
+  }
+
+  @Test
+  public void titleAndFormValuesThatThePageHasNotSeenAreDetected() {
+    Seen seen = new Seen(TextDigest.of("") + " " + TextDigest.of("n") + "=" + TextDigest.of("1"));
+    assertFalse(seen.misses(null, Map.of("n", "1", "added by a run", "2")));
+    assertTrue(seen.misses("title", Map.of("n", "1")));
+    assertTrue(seen.misses("", Map.of("n", "2")));
+  }
+
+  private boolean commitLate(String mark) throws IOException {
+    turns.begin(Mark.parse(mark), "COMMIT_PARAGRAPH", receipts::add);
+    turns.hasSeen("late");
+    return turns.admit(ID, user, Optional.of("p"), true);
+  }
+
+  @Test
   public void lateAndRepeatedChangesAreNotExecuted() throws IOException {
     open(3);
     assertFalse(admit("INSERT_PARAGRAPH", "change page 1 2"));

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins the unsaved changes of the user with what the owner of the note reports. Has no clock, socket or DOM. */
 
-import {CONFLICT, Conflicts} from './conflicts.js';
+import {CONFLICT, Conflicts, signsIn} from './conflicts.js';
 import {WHOLE_NOTE, WITH_TEXT, carrying, contents, fieldsOf, joinFields} from './fields.js';
 import {differences, equal, follow, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
-import {placeOf, premiseOf} from './premises.js';
+import {placeOf, premiseOf, refuseBehind} from './premises.js';
 import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
 
 /**
@@ -34,8 +34,8 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  * @property {number} attempts
  * @property {number} [since] when the user made it, in milliseconds; absent if this script did
  * @property {boolean} [late] it has waited through an interruption
- * @property {{id: string, before: string, after: string, base?: string, sent?: string, conflict?: boolean}} [edit]
- *   its change of a text; base and sent are before and after at its last transmission
+ * @property {{id: string, before: string, after: string, base?: string, sent?: string, conflict?: string}} [edit]
+ *   its change of a text; base and sent are before and after at its last transmission; conflict: its signs
  * @property {Premise} [premise]
  * @property {string} [refusal] why it must not be sent, or sent again; empty if the user need not know
  * @property {boolean} [withdrawn]
@@ -267,7 +267,8 @@ export class Edits {
         Object.assign(data, {noteId: this.note.id, patch: makePatch(before, edit.after)});
       }
       if (edit.conflict && op !== 'RUN_PARAGRAPH') {
-        data.config = {...data.config, [CONFLICT]: digest(edit.after)};
+        const signs = `${digest(edit.after)} ${edit.conflict} ${paragraph.config?.[CONFLICT]}`;
+        data.config = {...data.config, [CONFLICT]: signsIn(edit.after, signs)};
       }
       if (op === 'PATCH_PARAGRAPH' && this.personal()) {
         this.copies.patched(paragraph, true);
@@ -360,18 +361,21 @@ export class Edits {
    */
   rebase(paragraph, text, shown) {
     let result = {text, conflict: false};
-    let conflict = false;
+    let signs = '';
+    const origin = this.waiting(paragraph.id)[0]?.before;
     for (const edit of this.waiting(paragraph.id)) {
-      const base = edit.before;
+      const {before, after} = edit;
       edit.before = result.text;
-      result = merge(base, edit.after, result.text);
+      result = merge(before, after, result.text);
       edit.after = result.text;
-      conflict ||= result.conflict;
-      edit.conflict ||= conflict;
+      if (result.conflict || signs) {
+        signs = [digest(result.text), ...merge(origin, after, text).seams ?? []].join(' ');
+        edit.conflict = `${edit.conflict ?? ''} ${signs}`;
+      }
     }
-    if (conflict) {
+    if (signs) {
       this.unsettledTicks = UNSETTLED_TICKS;
-      this.conflicts.found(paragraph, result.text);
+      this.conflicts.found(paragraph, result.text, signs);
     }
     paragraph.text = text;
     if (result.text === shown) {
@@ -517,19 +521,27 @@ export class Edits {
   }
 
   /**
+   * The fields of a paragraph in which the user has typed something that the owner has not confirmed.
+   * @param {string} id
+   */
+  unconfirmed(id) {
+    const fields = this.fields(id);
+    const filledIn = !equal({...fields, config: {}}, {...fieldsOf(this.note, id), config: {}});
+    return filledIn || this.waiting(id).some((edit) => edit.before !== edit.after) ? fields : undefined;
+  }
+
+  /**
    * Drops the requests about a paragraph that is gone, but keeps what the user has typed in it.
    * @param {Paragraph} paragraph
    * @param {string} shown
    */
-  removed(paragraph, shown) {
+  removed(paragraph, shown, fields = this.unconfirmed(paragraph.id)) {
     const its = this.requests.filter((each) => each.kind === 'change' && each.message.data?.id === paragraph.id);
-    const typed = this.waiting(paragraph.id).some((edit) => edit.before !== edit.after);
-    const fields = this.fields(paragraph.id);
-    const filledIn = !equal({...fields, config: {}}, {...fieldsOf(this.note, paragraph.id), config: {}});
     for (const request of its) {
       request.edit = undefined;
       request.premise = undefined;
       if (request.state === 'new') {
+        refuseBehind(request, request.refusal === '' ? [] : this.requests);
         this.requests.splice(this.requests.indexOf(request), 1);
         if (/^(RUN|MOVE)_/.test(request.message.op) && request.refusal !== '') {
           const verb = request.message.op === 'RUN_PARAGRAPH' ? 'run' : 'moved';
@@ -537,7 +549,7 @@ export class Edits {
         }
       }
     }
-    if ((typed || filledIn) && this.discarded.get(paragraph.id) !== shown) {
+    if (fields && this.discarded.get(paragraph.id) !== shown) {
       const index = this.note.paragraphs.indexOf(paragraph);
       this.add({op: 'COPY_PARAGRAPH', data: {index, ...this.content(withFields(paragraph, fields), shown)}});
       this.page.tell(`The note has lost ${this.name(paragraph)} while you edited it. Your text goes into a new paragraph.`);
@@ -591,10 +603,22 @@ export class Edits {
     this.addDrafts(old.paragraphs.filter(({id, text}) =>
       whole || texts.get(id) !== (text ?? '') || this.requests.some(({edit}) => edit?.id === id)));
     const shown = old.paragraphs.map(({id}) => this.wanted(id));
+    /* The note also records a patch for a paragraph that it had lost already. */
+    const orphans = old.paragraphs.map(({id}) => texts.has(id) ? undefined : this.unconfirmed(id));
     const doubtful = saved === undefined ? new Set() : this.settle(note, saved);
     if (!this.personal(note)) {
       this.copies = new PersonalCopies([], this.conflicts);
-    } else if (saved !== undefined) {
+    } else if (saved === undefined) {
+      /* This is the shared note. Its values are no reason against a change of the user's copy. */
+      const chain = new Map();
+      for (const [id, change] of this.requests.flatMap(({premise}) => [...premise?.fields ?? []])) {
+        if (texts.has(id)) {
+          const base = chain.get(id) ?? fieldsOf(note, id);
+          Object.assign(change, {base, mine: joinFields(change.base, base, change.mine)});
+          chain.set(id, change.mine);
+        }
+      }
+    } else {
       for (const copy of note.paragraphs) {
         const at = old.paragraphs.findIndex(({id}) => id === copy.id);
         const text = this.waiting(copy.id)[0]?.before ?? shown[at];
@@ -607,7 +631,7 @@ export class Edits {
     old.paragraphs.forEach((paragraph, index) => {
       const text = texts.get(paragraph.id);
       if (text === undefined) {
-        this.removed(paragraph, shown[index]);
+        this.removed(paragraph, shown[index], orphans[index]);
       } else if (saved === undefined ? this.takeText(paragraph, text) : this.rebase(paragraph, text, shown[index])) {
         doubtful.add(paragraph.id);
       }

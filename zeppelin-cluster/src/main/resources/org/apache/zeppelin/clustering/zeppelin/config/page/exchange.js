@@ -4,7 +4,7 @@
 
 import {Edits} from './edits.js';
 import {equal, fillIn, longTexts} from './note.js';
-import {cannotWait, objection, premiseOf} from './premises.js';
+import {cannotWait, objection, premiseOf, refuseBehind} from './premises.js';
 
 /**
  * @import {Page, Request} from './edits.js'
@@ -218,7 +218,7 @@ export class Exchange {
     } else if (old && request.kind !== 'read' && (!edit || message.op === 'RUN_PARAGRAPH')) {
       reason = 'It has waited for more than ten minutes';
     } else {
-      reason = this.edits && objection(request, this.edits.note);
+      reason = request.refusal ?? (this.edits && objection(request, this.edits.note));
     }
     if (reason !== undefined) {
       this.withdraw(request, reason);
@@ -234,6 +234,9 @@ export class Exchange {
   withdraw(request, reason) {
     const {message, edit, premise} = request;
     const {base, mine} = premise?.fields.get(message.data.id) ?? {};
+    if (reason) {
+      refuseBehind(request, this.requests);
+    }
     request.withdrawn = true;
     request.refusal = undefined;
     if (edit && !equal([edit.before, base?.title, base?.params], [edit.after, mine?.title, mine?.params])) {
@@ -255,8 +258,9 @@ export class Exchange {
     const msgId = request.late ? undefined : message.msgId;
     request.state = 'sent';
     request.attempts++;
-    /* A slow line delays each transmission, so only the first one is perishable. */
-    const perishable = Boolean(change) && request.number === 0 && JSON.stringify(message).length < LARGE_CHARS;
+    /* A slow line delays each transmission, so only the first one is perishable. A completion can take long, too. */
+    const perishable = Boolean(change) && request.number === 0 && JSON.stringify(message).length < LARGE_CHARS
+      && !this.requests.some((each) => each.message.op === 'COMPLETION');
     const clusterSeen = change ? this.edits?.seen(request) : undefined;
     request.number = this.transmit({...message, msgId, clusterSeen}, change ? 'change' : 'other', digests, perishable);
     this.probe = 0;
@@ -334,6 +338,7 @@ export class Exchange {
       for (const request of this.requests.filter(({kind, state}) => kind === 'change' && state !== 'new')) {
         if (request.since !== undefined && !/^(PATCH|COMMIT)_/.test(request.message.op)) {
           request.refusal = '';
+          refuseBehind(request, this.requests);
           this.tellUnconfirmed(request);
         }
       }
@@ -574,6 +579,7 @@ export class Exchange {
   abandon(requests, reason, explained = false) {
     for (const request of requests) {
       const {edit, message, since} = request;
+      refuseBehind(request, this.requests);
       this.remove(request);
       const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
       if (text) {

@@ -58,7 +58,7 @@ export function carried(message, shown) {
   const {op, data} = message;
   const all = new Map();
   for (const {id, title, config, params} of contents(message)) {
-    all.set(id, {title, config: {...shown(id).config, ...config}, params: params ?? {}});
+    all.set(id, {title, config: {...shown(id).config, ...config}, params: {...shown(id).params, ...params}});
   }
   const note = shown(WHOLE_NOTE);
   if (op === 'NOTE_UPDATE') {

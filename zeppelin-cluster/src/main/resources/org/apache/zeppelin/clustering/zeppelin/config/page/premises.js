@@ -62,7 +62,7 @@ export function premiseOf(message, edits) {
   const relied = ['PARAGRAPH_REMOVE', 'RUN_ALL_PARAGRAPHS'].includes(op) ? [...fields.keys()].filter(Boolean) : [];
   const unanswered = edits.requests.filter(({state, refusal}) => state !== 'done' && refusal === undefined)
     .map((each) => each.message);
-  const previous = unanswered.filter((each) => each.op === op && each.data?.id === data.id).at(-1);
+  const previous = unanswered.filter((each) => /^RUN_|^ANGULAR_|_NOTE_FORMS/.test(each.op)).at(-1);
   return {
     fields: new Map([...fields].map(([id, mine]) => [id, {base: edits.fields(id), mine}])),
     texts: new Map(relied.map((id) => [id, edits.wanted(id)])),
@@ -70,7 +70,7 @@ export function premiseOf(message, edits) {
     results: resultsOf(edits.note, message),
     blind: PLACES.test(op)
       ? unanswered.some((each) => PLACES.test(each.op) || each.op === 'PARAGRAPH_REMOVE')
-      : op.startsWith('RUN_') && previous !== undefined && equal(codeOf(previous), codeOf(message)),
+      : op.startsWith('RUN_') && previous?.op === op && equal(codeOf(previous), codeOf(message)),
     cancels: edits.requests.filter((each) => op.startsWith('CANCEL_') && each.message.op.startsWith('RUN_')
       && (op.includes('_ALL_') || each.premise?.fields.has(data.id))),
   };
@@ -89,6 +89,22 @@ export function cannotWait({message: {op}, premise, since}) {
     return 'The connection was interrupted, and the page did not show your previous change of the paragraphs yet';
   }
   return premise?.blind && op.startsWith('RUN_') ? '' : undefined;
+}
+
+/**
+ * A run can rely on the runs before it, and a removal on a copy.
+ * @param {Request} refused
+ * @param {Request[]} requests
+ */
+export function refuseBehind(refused, requests) {
+  const {op} = refused.message;
+  for (const later of requests.slice(requests.indexOf(refused) + 1)) {
+    if (op.startsWith('RUN_') && later.message.op.startsWith('RUN_')) {
+      later.refusal ??= 'A run that you had started before it was refused';
+    } else if (op === 'COPY_PARAGRAPH' && later.message.op === 'PARAGRAPH_REMOVE') {
+      later.refusal ??= 'The copy that you had made before it was refused';
+    }
+  }
 }
 
 /**
@@ -140,6 +156,9 @@ export function objection({message, premise, edit, late, since}, note) {
     Object.entries(mine.params).some(([name, value]) => !equal(joined(id).params[name] ?? value, value)));
   if (op.startsWith('RUN_') && (otherText || otherValues || (edit && !sameLines(edit.after, data.paragraph)))) {
     return `Somebody else has changed ${otherValues ? 'a form value' : 'the code'} meanwhile`;
+  }
+  if (op.startsWith('RUN_') && [...premise.fields].some(([id, {mine}]) => joined(id).config.enabled !== mine.config.enabled)) {
+    return 'Somebody else has enabled or disabled a paragraph meanwhile';
   }
   if (op === 'PARAGRAPH_REMOVE' && (otherText || otherValues || otherTitle(data.id))) {
     return 'Somebody else has changed the paragraph meanwhile';

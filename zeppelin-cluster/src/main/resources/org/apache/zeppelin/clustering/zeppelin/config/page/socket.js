@@ -251,6 +251,12 @@ window.WebSocket = new Proxy(NativeSocket, {
   },
 });
 setInterval(() => lasting?.tick(), TICK_MILLIS);
+addEventListener('offline', (event) => {
+  /* The new interface would close its websocket, and load the note again over all that is typed meanwhile. */
+  if (lasting && !lasting.link.passive) {
+    event.stopImmediatePropagation();
+  }
+}, true);
 addEventListener('beforeunload', (event) => {
   if (lasting?.holdsChanges()) {
     event.preventDefault();

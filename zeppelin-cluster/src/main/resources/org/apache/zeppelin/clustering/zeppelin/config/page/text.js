@@ -158,13 +158,37 @@ export function changed(base, changes, from = 0, to = base.length) {
   return text + base.slice(at, to);
 }
 
+/** @param {string} text */
+export function filledLines(text) {
+  return text.split(/\r?\n/).filter((line) => /[^ \t]/.test(line));
+}
+
+/**
+ * The words and indentations of a text.
+ * @param {string} text
+ */
+function meanings(text) {
+  return text.match(/^[ \t]+(?=\S)|\S+/gm) ?? [];
+}
+
+/**
+ * Whether a merge has doubled a line, because both have moved it.
+ * @param {string[]} texts base, both versions and the result
+ */
+function doublesLine(texts) {
+  const [base, mine, theirs, result] = texts.map((text) =>
+    filledLines(text).reduce((counts, line) => counts.set(line, (counts.get(line) ?? 0) + 1), new Map()));
+  return [...base].some(([line, count]) => mine.get(line) === count && theirs.get(line) === count && result.get(line) > count);
+}
+
 /**
  * Joins two changed versions of a text. Where both have changed the same word, the result has both
  * versions of those lines. Each word of the result is in one of the versions.
  * @param {string} base
  * @param {string} mine
  * @param {string} theirs
- * @returns {{text: string, conflict: boolean}} with a conflict, a person should check the text
+ * @returns {{text: string, conflict: boolean, seams?: string[]}} with a conflict, a person should check the text;
+ *   seams: the digests of the two lines at which one version ends and the other begins
  */
 export function merge(base, mine, theirs) {
   if (theirs === base || theirs === mine || mine === base) {
@@ -192,22 +216,30 @@ export function merge(base, mine, theirs) {
     }
   }
   let conflict = false;
+  /** @type {string[]} */
+  const seams = [];
   const joined = blocks.map(({from, to, changes}) => {
     const distinct = changes.filter((hunk, i) => JSON.stringify(hunk) !== JSON.stringify(changes[i - 1]));
     const first = changed(base, changes.filter((hunk) => !own.has(hunk)), from, to);
     const second = changed(base, changes.filter((hunk) => own.has(hunk)), from, to);
     const text = changed(base, distinct, from, to);
-    const typed = new Set(` ${first} ${second}`.split(/\s+/));
+    const typed = new Set(meanings(`${first}\n${second}`));
     const pairs = distinct.slice(1).map((hunk, i) => [distinct[i], hunk]);
-    if (pairs.every(([a, b]) => a.to <= b.from) && text.split(/\s+/).every((word) => typed.has(word))) {
+    const wholeLines = to === Infinity || !text || text.endsWith('\n');
+    if (wholeLines && pairs.every(([a, b]) => a.to <= b.from) && meanings(text).every((word) => typed.has(word))) {
       /* Two insertions at one place have no order. */
       conflict ||= pairs.some(([a, b]) => a.from === b.to && newLine(a) === newLine(b) && a.text.trim() && b.text.trim());
       return {from, to, text};
     }
     conflict = true;
+    const seam = [...filledLines(first).slice(-1), ...filledLines(second).slice(0, 1)];
+    if (seam.length === 2) {
+      seams.push(seam.map(digest).join('+'));
+    }
     return {from, to, text: first + (first && second && !first.endsWith('\n') ? '\n' : '') + second};
   });
-  return {text: changed(base, joined), conflict};
+  const text = changed(base, joined);
+  return {text, conflict: conflict || doublesLine([base, mine, theirs, text]), ...seams.length > 0 && {seams}};
 }
 
 /**
