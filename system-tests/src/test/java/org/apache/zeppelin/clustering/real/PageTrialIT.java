@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assume.assumeFalse;
+import static org.junit.Assume.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Two people and a REST client use the web interfaces of a release, on a cluster and on a plain
+ * server. {@code src/test/js/main.mjs} controls the browsers, and describes {@code -Dtrial.pages}.
+ */
+public class PageTrialIT {
+  private static final String LANES =
+      System.getProperty("trial.pages", "chromium:new:cases,1-4 chromium:classic:cases,5-6");
+  private static final Path SCRIPTS = Path.of("src/test/js").toAbsolutePath();
+  private static final int SERVERS = 2;
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  @Test
+  public void pagesSaveOnlyWhatPeopleHaveTyped() throws Exception {
+    assumeFalse("needs -Dcluster.zeppelin", System.getProperty("cluster.zeppelin", "").isEmpty());
+    List<String> lanes = new ArrayList<>();
+    for (String lane : LANES.split(" ", -1)) {
+      String[] parts = lane.split(":", 2);
+      Optional<String> browser = LocalProgram.find(parts[0]);
+      assumeTrue("needs " + parts[0], browser.isPresent());
+      lanes.add(browser.get() + ":" + parts[1]);
+    }
+    if (!Files.exists(SCRIPTS.resolve("node_modules"))) {
+      run(SCRIPTS, List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"));
+    }
+    Path dir = folder.getRoot().toPath();
+    Path shared = dir.resolve("cluster.ini");
+    Path single = dir.resolve("plain.ini");
+    Logins.writeShared(shared);
+    Logins.write(single);
+    try (RealCluster cluster =
+            RealCluster.up(dir.resolve("cluster"), SERVERS, "--shiro", shared.toString());
+        RealCluster plain =
+            RealCluster.up(dir.resolve("plain"), 1, "--plain", "--shiro", single.toString())) {
+      cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
+      List<String> command = new ArrayList<>(List.of("node", SCRIPTS + "/main.mjs"));
+      command.addAll(List.of(cluster.url(1) + "," + cluster.url(2), plain.url(1)));
+      command.addAll(lanes);
+      run(dir, command);
+    }
+  }
+
+  private static void run(Path dir, List<String> command) throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(command).directory(dir.toFile()).redirectErrorStream(true).start();
+    try {
+      process.getInputStream().transferTo(System.out);
+      assertEquals("status of " + command + "; see its output", 0, process.waitFor());
+    } finally {
+      process.destroy();
+    }
+  }
+}
