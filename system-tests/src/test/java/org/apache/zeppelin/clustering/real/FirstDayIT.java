@@ -22,7 +22,8 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * A plain server with local files grows into a cluster of three machines, and its notes keep their
- * results. Each method is one case. The notes use Python if the release has it.
+ * results. Each method is one case. Two run by default, and all with {@code -Dfirstday.all=true}.
+ * The notes use Python if the release has it.
  */
 public class FirstDayIT {
 
@@ -43,11 +44,13 @@ public class FirstDayIT {
 
   @Test
   public void machine1Shared() throws Exception {
+    assumeAllCases();
     grow(1, "shared");
   }
 
   @Test
   public void machine1PerUser() throws Exception {
+    assumeAllCases();
     grow(1, "isolated");
   }
 
@@ -58,17 +61,23 @@ public class FirstDayIT {
 
   @Test
   public void machine2PerUser() throws Exception {
+    assumeAllCases();
     grow(2, "isolated");
   }
 
   @Test
   public void machine3Shared() throws Exception {
+    assumeAllCases();
     grow(3, "shared");
   }
 
   @Test
   public void machine3PerUser() throws Exception {
     grow(3, "isolated");
+  }
+
+  private static void assumeAllCases() {
+    assumeTrue("runs with -Dfirstday.all=true", Boolean.getBoolean("firstday.all"));
   }
 
   private void grow(int machine, String perUser) throws Exception {
@@ -271,6 +280,11 @@ public class FirstDayIT {
           2,
           page.heard("NOTICE").stream().filter(n -> n.toString().contains("the home of")).count());
     }
+    ann.post(other, "/notebook/job/" + note + "?blocking=true", null);
+    ann.await(
+        "the warning of the run",
+        () -> ann.get(other, "/cluster/runs/" + note).toString(),
+        runs -> runs.contains("Interpreter sample was not on its home machine"));
     restart("sample");
     assertFormerResults("after the return");
   }

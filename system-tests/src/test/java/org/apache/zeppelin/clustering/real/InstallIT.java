@@ -213,4 +213,13 @@ public class InstallIT extends InstallScripts {
       assertTrue(start(home).get("server").contains("-D" + key + range));
     }
   }
+
+  @Test
+  public void onlyAServerThatWasUsedLearnsThatItHoldsItsWork() throws Exception {
+    String held = "their work is held on this machine";
+    assertEquals(0, count(install(module("1.0")), held));
+    uninstall();
+    Files.writeString(home.resolve("conf/interpreter.json"), "{}");
+    assertEquals(1, count(install(module("1.0")), held));
+  }
 }

@@ -267,6 +267,9 @@ final class RunsCommand extends ClusterCommand {
     if (run.get("attempt").number() > 1) {
       text += ", attempt " + run.get("attempt").number();
     }
+    if (!run.get("warning").isAbsent()) {
+      text += " (" + run.get("warning").text() + ")";
+    }
     return run.get("error").isAbsent() ? text : text + ": " + run.get("error").text();
   }
 

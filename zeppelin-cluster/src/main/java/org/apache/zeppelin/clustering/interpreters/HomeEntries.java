@@ -45,6 +45,13 @@ public final class HomeEntries {
   /** One entry for all notes of a machine: those whose permissions are older than the entry. */
   private static final String BROUGHT = "brought/";
 
+  /**
+   * A restore does not keep the age of entries. If several machines have brought notes, this entry
+   * therefore holds the name of the first {@link #BROUGHT} entry in place of a machine. Followed by
+   * the id of a note, it holds that of a later one.
+   */
+  private static final String ORIGIN = "origin/";
+
   private static final int MOST_SCOPES = 10_000;
 
   /** So many of the longest keys fit into the smallest message that the settings allow. */
@@ -76,10 +83,20 @@ public final class HomeEntries {
   /** The name of the entry for the machine that has brought the note. */
   static Optional<String> origin(MetadataView view, String noteId) {
     long created = view.read(Keys.permission(noteId), Entry::getEpoch).orElse(Long.MAX_VALUE);
+    List<String> newer = broughtAfter(view, created);
+    return Stream.of(machines(view, ORIGIN + noteId), machines(view, ORIGIN), newer)
+        .flatMap(List::stream)
+        .filter(newer::contains)
+        .findFirst();
+  }
+
+  /** The oldest first. */
+  private static List<String> broughtAfter(MetadataView view, long index) {
     return view.list(Keys.HOME_PREFIX + BROUGHT).stream()
-        .filter(entry -> entry.getEpoch() > created)
-        .min(Comparator.comparingLong(Entry::getEpoch))
-        .map(entry -> entry.getKey().substring(Keys.HOME_PREFIX.length()));
+        .filter(entry -> entry.getEpoch() > index)
+        .sorted(Comparator.comparingLong(Entry::getEpoch))
+        .map(entry -> entry.getKey().substring(Keys.HOME_PREFIX.length()))
+        .collect(Collectors.toList());
   }
 
   /** Describes for people whose home an entry has. */
@@ -129,6 +146,7 @@ public final class HomeEntries {
     names.removeIf(
         name ->
             !isName(name) || machines(view, name).stream().limit(1).anyMatch(earlier::contains));
+    recordOrigins(view, BROUGHT + machine, noteIds);
     commit(names.stream().map(name -> put(name, machine)));
     if (!earlier.contains(machine)) {
       LOGGER.info(
@@ -136,6 +154,18 @@ public final class HomeEntries {
               + " See 'zeppelin-cluster homes' machine={} notes={}",
           machine,
           noteIds.size());
+    }
+  }
+
+  private void recordOrigins(MetadataView view, String brought, Collection<String> noteIds) {
+    List<String> earlier = broughtAfter(view, 0);
+    if (!earlier.isEmpty() && !earlier.contains(brought)) {
+      commit(
+          Stream.concat(
+              noteIds.stream()
+                  .filter(id -> isName(ORIGIN + id) && origin(view, id).isEmpty())
+                  .map(id -> put(ORIGIN + id, brought)),
+              Stream.of(put(ORIGIN, earlier.get(0)))));
     }
   }
 
@@ -179,16 +209,32 @@ public final class HomeEntries {
     if (view.format().number() < Format.RECORDS) {
       throw new MetadataException("The home was not changed: " + FirstFormat.OBSTACLE);
     }
-    String entry = note && !exists ? Scopes.NOTE + noteId : name;
+    String entry = named(view, name);
     commit(Stream.of(put(entry, machine)));
     return entry;
   }
 
-  /** Deletes the entries with such a name, and returns their number. */
+  /** The entry that an administrator means by a name, which can be the id of a note. */
+  public static String named(MetadataView view, String name) {
+    return machines(view, name).isEmpty() && view.notes().path(name).isPresent()
+        ? Scopes.NOTE + name
+        : name;
+  }
+
+  /** Says for people which homes come before that of the entry; empty if none does. */
+  public static String precedence(String name) {
+    return name.equals(Scopes.SHARED)
+        ? ""
+        : ". It applies to isolated interpreters. A note with a shared or scoped one follows "
+            + Scopes.SHARED
+            + ", and the home of a user comes before that of a note";
+  }
+
+  /** Deletes the entries with such a name, and returns the number of homes among them. */
   public int release(Predicate<String> named) {
-    List<Command> commands = removals(metadata.latest(), named);
-    commit(commands.stream());
-    return commands.size();
+    MetadataView view = metadata.latest();
+    commit(removals(view, named).stream());
+    return removals(view, named.and(name -> !name.startsWith(ORIGIN))).size();
   }
 
   /** Deletes the entries of a removed note. */
@@ -200,6 +246,7 @@ public final class HomeEntries {
             name ->
                 name.equals(noteId)
                     || name.equals(Scopes.NOTE + noteId)
+                    || name.equals(ORIGIN + noteId)
                     || name.endsWith("-" + noteId));
     if (!commands.isEmpty()) {
       metadata.commit(commands);
@@ -215,7 +262,7 @@ public final class HomeEntries {
             Keys.HOME_PREFIX + name, version, EntryValue.home(new HomeEntry(machines))));
     view.versions(Keys.HOME_PREFIX).entrySet().stream()
         .filter(other -> !other.getKey().equals(name) && !other.getKey().equals(Scopes.SHARED))
-        .filter(other -> !other.getKey().startsWith(BROUGHT))
+        .filter(other -> !other.getKey().startsWith(BROUGHT) && !other.getKey().startsWith(ORIGIN))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_SCOPES - 1)
         .limit(COMMITTED_TOGETHER)

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
@@ -38,18 +37,12 @@ public final class HomeHints {
   private final Homes homes;
 
   /** Process, user and text of each notice. */
-  private final Set<List<Object>> told = remembered();
-
-  /** Process, user and note for which no further notice is due. */
-  private final Set<List<Object>> settled = remembered();
+  private final Set<List<Object>> told =
+      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
 
   HomeHints(Metadata metadata, Homes homes) {
     this.metadata = metadata;
     this.homes = homes;
-  }
-
-  private static Set<List<Object>> remembered() {
-    return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
   }
 
   /** True if a missing file or package can be the cause of this error. */
@@ -60,21 +53,14 @@ public final class HomeHints {
   /**
    * The text for a process that runs away from its home. Each user gets it once, and once more when
    * the home is back.
-   *
-   * @param scopes called only for the first run of a note in a process at home
    */
-  public Optional<String> takeNotice(
-      String group, String user, String noteId, Supplier<Scopes> scopes) {
-    Entry own = launched(metadata.local(), group).orElse(null);
-    if (own == null) {
-      return Optional.empty();
-    }
-    List<Object> use = List.of(ProcessCommands.ref(own), user, noteId);
-    Optional<String> text = settled.contains(use) ? Optional.empty() : away(own, scopes.get());
-    if (text.isEmpty()) {
-      settled.add(use);
-    }
-    return text.filter(each -> told.add(List.of(ProcessCommands.ref(own), user, each)));
+  public Optional<String> takeNotice(String group, Scopes scopes) {
+    return launched(metadata.local(), group)
+        .flatMap(
+            own ->
+                away(own, scopes)
+                    .filter(
+                        text -> told.add(List.of(ProcessCommands.ref(own), scopes.user, text))));
   }
 
   /** The text for a paragraph that lacks a file in the group; empty if all is on one machine. */
@@ -82,6 +68,17 @@ public final class HomeHints {
     MetadataView view = metadata.local();
     return launched(view, group)
         .flatMap(own -> away(own, scopes).or(() -> apart(view, machine(own), scopes)));
+  }
+
+  /** The text for the record of a run. It names no machine: only administrators see them there. */
+  public Optional<String> warning(String group, Scopes scopes) {
+    return launched(metadata.local(), group)
+        .filter(own -> homes.isAway(group, scopes))
+        .map(
+            own ->
+                "Interpreter "
+                    + own.getValue().getProcess().getSettingName()
+                    + " was not on its home machine, so local files may be missing or old");
   }
 
   private Optional<String> away(Entry own, Scopes scopes) {
@@ -96,16 +93,21 @@ public final class HomeHints {
                     + process.getSettingName()
                     + " is "
                     + home
-                    + advice(home, scopes)
+                    + advice(machine(own), home, scopes)
                     + REMEDY);
   }
 
-  private String advice(String home, Scopes scopes) {
+  private String advice(String machine, String home, Scopes scopes) {
     if (!homes.isOnline(home)) {
       return ", which is not available now";
     }
-    return scopes.isolatedRun
-        ? ". The next run starts there, if that machine has room"
+    if (scopes.isolatedRun) {
+      return ". The next run starts there, if that machine has room";
+    }
+    // A restart would take such a process away from the files of its other notes.
+    return HomeEntries.machines(metadata.local(), scopes.own).indexOf(machine) == 0
+        ? " in this note, whose interpreters have two homes. Its scheduled runs start there. An"
+            + " administrator can join the homes with 'zeppelin-cluster homes --set'"
         : ". Restart the interpreter in this note to return it there, if that machine has room";
   }
 
@@ -124,8 +126,8 @@ public final class HomeHints {
       return Optional.of(HINT + machine + ", but interpreter " + others + REMEDY);
     }
     // Only the first machine of each entry, so that the hint ends when the process returns there.
-    return Homes.entries(view, scopes)
-        .flatMap(machines -> machines.stream().limit(1))
+    return Homes.names(view, scopes)
+        .flatMap(name -> HomeEntries.machines(view, name).stream().limit(1))
         .filter(other -> !other.equals(machine))
         .distinct()
         .limit(MOST_NAMED)

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -20,6 +21,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
@@ -46,8 +49,8 @@ final class Homes {
     this.binding = binding;
   }
 
-  /** The machines of each entry that concerns the process. The first entry decides. */
-  static Stream<List<String>> entries(MetadataView view, Scopes scopes) {
+  /** The names of the entries that concern the process. The first entry decides. */
+  static Stream<String> names(MetadataView view, Scopes scopes) {
     // Only release 0.1.0 has recorded the bare id of a note. Its scheduled runs have files there.
     List<String> ofNote = List.of(Scopes.NOTE + scopes.noteId, scopes.noteId);
     Set<String> names = new LinkedHashSet<>();
@@ -61,7 +64,7 @@ final class Homes {
     names.addAll(ofNote);
     HomeEntries.origin(view, scopes.noteId).ifPresent(names::add);
     names.add(scopes.user);
-    return names.stream().map(name -> HomeEntries.machines(view, name));
+    return names.stream();
   }
 
   /** The home, then the machines that have stood in for it. Empty for new work. */
@@ -74,24 +77,63 @@ final class Homes {
     servers.removeIf(
         id -> server(view, id).filter(s -> !s.getLabels().containsAll(scopes.labels)).isPresent());
     if (view.format().number() < Format.RECORDS) {
-      // This format has no homes. The servers of its releases use the same hash.
-      String scope = scopes.widestFirst().get(0).replaceFirst("^" + Scopes.NOTE, "");
-      servers.sort(
-          Comparator.comparingDouble(
-              id ->
-                  RendezvousHash.rank(
-                      scope, id, server(view, id).map(ServerEntry::getWeight).orElse(1.0))));
-      return hosts(servers);
+      return hashed(view, scopes.widestFirst().get(0), servers);
     }
-    return recorded(view, scopes, hosts(servers));
+    return recorded(view, scopes, servers);
   }
 
-  private static List<String> recorded(MetadataView view, Scopes scopes, List<String> among) {
-    return entries(view, scopes)
-        .flatMap(List::stream)
-        .filter(among::contains)
+  /** The order in which the releases without homes choose machines. */
+  private static List<String> hashed(MetadataView view, String scope, List<String> servers) {
+    List<String> sorted = new ArrayList<>(servers);
+    sorted.sort(
+        Comparator.comparingDouble(
+            id ->
+                RendezvousHash.rank(
+                    Scopes.inGroupId(scope),
+                    id,
+                    server(view, id).map(ServerEntry::getWeight).orElse(1.0))));
+    return hosts(sorted);
+  }
+
+  private static List<String> recorded(MetadataView view, Scopes scopes, List<String> servers) {
+    boolean founded = !HomeEntries.machines(view, scopes.widestFirst().get(0)).isEmpty();
+    return names(view, scopes)
+        .flatMap(
+            name -> {
+              List<String> machines = HomeEntries.machines(view, name);
+              return founded || !machines.isEmpty()
+                  ? machines.stream()
+                  : ofOlderProcess(view, name, servers).stream();
+            })
+        .filter(hosts(servers)::contains)
         .distinct()
         .collect(Collectors.toList());
+  }
+
+  /**
+   * The machine of a process that the cluster has started before it recorded homes and launchers.
+   * Its manager may have changed since, and its address need not be the name of its machine.
+   */
+  private static Optional<String> ofOlderProcess(
+      MetadataView view, String scope, List<String> servers) {
+    String end = "-" + Scopes.inGroupId(scope);
+    return view.versions(Keys.PROCESS_PREFIX).keySet().stream()
+        .filter(group -> group.endsWith(end))
+        .flatMap(group -> view.get(Keys.process(group)).stream())
+        .filter(entry -> !WarmProcesses.isUnused(view, entry))
+        .sorted(Comparator.comparingLong(Entry::getEpoch))
+        .map(entry -> entry.getValue().getProcess())
+        .filter(process -> process.getInterpreterGroupId().equals(process.getSettingId() + end))
+        .filter(process -> process.getPid() != 0 && !process.isSetLauncher())
+        // A process from before the cluster has no user. Its home comes with the notes.
+        .filter(process -> !process.getUserName().isEmpty())
+        .map(ProcessEntry::getHost)
+        .flatMap(
+            host ->
+                hosts(servers).contains(host)
+                    ? Stream.of(host)
+                    : hashed(view, scope, servers).stream())
+        .findFirst();
   }
 
   /** The home of the process, unless it is the machine of that server. */
@@ -146,7 +188,7 @@ final class Homes {
     if (Collections.disjoint(before, hosts)) {
       // A machine that only stands in must not become the home.
       machines.clear();
-      recorded(view, scopes, hosts).stream().findFirst().ifPresent(machines::add);
+      recorded(view, scopes, members.get()).stream().findFirst().ifPresent(machines::add);
     }
     machines.add(Membership.host(server));
     return machines.size() > MOST_MACHINES
@@ -154,8 +196,11 @@ final class Homes {
         : HomeEntries.replace(view, scope, EntryCommands.version(present), List.copyOf(machines));
   }
 
-  /** Deletes the homes that a failed start has founded after that log index. They have no files. */
-  void withdraw(Scopes scopes, String server, long index) {
+  /**
+   * Deletes the homes that a failed start has founded after that log index, unless another process
+   * may have files there.
+   */
+  void withdraw(String group, Scopes scopes, String server, long index) {
     for (String scope : written(scopes)) {
       String key = Keys.HOME_PREFIX + scope;
       metadata
@@ -163,6 +208,7 @@ final class Homes {
           .get(key)
           .filter(entry -> entry.getEpoch() > index)
           .filter(entry -> HomeEntries.machines(entry).equals(List.of(Membership.host(server))))
+          .filter(entry -> others(group, scopes, scope).noneMatch(other -> mayUse(other, entry)))
           .ifPresent(
               entry -> {
                 Blocking.await(
@@ -170,6 +216,25 @@ final class Homes {
                 metadata.latest();
               });
     }
+  }
+
+  /** The other processes that can follow the scope. */
+  private Stream<Entry> others(String group, Scopes scopes, String scope) {
+    return metadata.latest().list(Keys.PROCESS_PREFIX).stream()
+        .filter(entry -> !entry.getKey().equals(Keys.process(group)))
+        .filter(
+            entry ->
+                scope.equals(Scopes.SHARED)
+                    || entry.getValue().getProcess().getUserName().equals(scopes.user)
+                    || entry.getValue().getProcess().getNoteId().equals(scopes.noteId));
+  }
+
+  /** A claim does not say on which machine its process starts. */
+  private static boolean mayUse(Entry other, Entry home) {
+    ProcessEntry process = other.getValue().getProcess();
+    return process.getState() == ProcessState.STARTING
+        || (other.getVersion() > home.getEpoch()
+            && HomeEntries.machines(home).get(0).equals(ProcessLife.machineOf(process)));
   }
 
   /** The widest scope is included, because the neighbours follow it. */

@@ -207,6 +207,13 @@ final class ProcessStarts {
 
   private RunningProcess startOn(String server, GroupRequest request, long epoch)
       throws TException, IOException {
+    RunningProcess process = launchOn(server, request, epoch);
+    choice.started(request, server);
+    return process;
+  }
+
+  private RunningProcess launchOn(String server, GroupRequest request, long epoch)
+      throws TException, IOException {
     if (!local.upToDate(request, epoch)) {
       throw new StaleException(
           "the setting of " + request.settingName() + " was changed before the process started",

@@ -67,10 +67,19 @@ final class ServerChoice {
     return homes.otherThan(server, request.scopes()).isEmpty();
   }
 
+  /** Records the start again, because another one may have failed and withdrawn the home. */
+  void started(GroupRequest request, String server) {
+    try {
+      homes.record(request.scopes(), server);
+    } catch (MetadataException e) {
+      LOGGER.warn("Home of a process not recorded group={}", request.interpreterGroupId(), e);
+    }
+  }
+
   /** See {@link Homes#withdraw}. */
   void failed(GroupRequest request, String server, long index) {
     try {
-      homes.withdraw(request.scopes(), server, index);
+      homes.withdraw(request.interpreterGroupId(), request.scopes(), server, index);
     } catch (MetadataException e) {
       LOGGER.info("Home of a failed start not deleted group={}", request.interpreterGroupId(), e);
     }

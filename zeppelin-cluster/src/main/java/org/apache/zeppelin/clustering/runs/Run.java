@@ -63,6 +63,9 @@ public final class Run {
   private final String error;
   private final int attempt;
 
+  /** Null if there is none, as in the records of earlier releases. */
+  private final String warning;
+
   private Run(Builder builder) {
     this.id = builder.id;
     this.noteId = builder.noteId;
@@ -78,6 +81,7 @@ public final class Run {
     this.outcome = builder.outcome;
     this.failedParagraph = builder.failedParagraph;
     this.error = builder.error;
+    this.warning = builder.warning.isEmpty() ? null : builder.warning;
     this.attempt = builder.attempt;
   }
 
@@ -100,6 +104,7 @@ public final class Run {
         .outcome(outcome)
         .failedParagraph(failedParagraph)
         .error(error)
+        .warning(warning())
         .attempt(attempt);
   }
 
@@ -175,6 +180,11 @@ public final class Run {
     return error;
   }
 
+  /** Why the results may be wrong, whatever the outcome; empty if there is no such reason. */
+  public String warning() {
+    return warning == null ? "" : warning;
+  }
+
   /** True if a paragraph was removed before its turn. Only this fails Zeppelin's request. */
   public boolean lacksParagraph() {
     return error.startsWith(NO_PARAGRAPH + failedParagraph);
@@ -213,6 +223,7 @@ public final class Run {
     private Outcome outcome = Outcome.RUNNING;
     private String failedParagraph = "";
     private String error = "";
+    private String warning = "";
     private int attempt = 1;
 
     private Builder(String id, String noteId) {
@@ -277,6 +288,11 @@ public final class Run {
 
     public Builder error(String value) {
       error = value;
+      return this;
+    }
+
+    public Builder warning(String value) {
+      warning = value;
       return this;
     }
 

@@ -18,6 +18,9 @@ public interface RunControl {
    */
   void sends(String started, boolean first, RunningProcess process, String mark) throws IOException;
 
+  /** Sets {@link Run#warning}, unless the run has one. The next commit includes it. */
+  void warn(String text);
+
   /** The log index of the last change of the run by this server. */
   long version();
 

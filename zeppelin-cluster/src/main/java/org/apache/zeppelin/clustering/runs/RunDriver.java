@@ -386,6 +386,13 @@ final class RunDriver implements RunControl {
     }
   }
 
+  @Override
+  public synchronized void warn(String text) {
+    if (state.run.warning().isEmpty()) {
+      state.run = state.run.toBuilder().warning(text).build();
+    }
+  }
+
   private boolean isOpen(String managerSession) {
     return metadata.local().session(managerSession).isPresent();
   }

@@ -58,8 +58,8 @@ public final class HomeRequests {
       case "POST homes":
         return set(new JsonBody(content), who);
       case "POST homes/release":
-        String name = new JsonBody(content).text("name", "");
-        return HomeEntries.machines(metadata.latest(), name).isEmpty()
+        String name = HomeEntries.named(metadata.latest(), new JsonBody(content).text("name", ""));
+        return HomeEntries.machines(metadata.local(), name).isEmpty()
             ? Outcome.missing(
                 "There is no home '" + name + "': 'zeppelin-cluster homes' lists them")
             : release(name::equals, who);
@@ -101,7 +101,12 @@ public final class HomeRequests {
     String name = new HomeEntries(metadata).set(body.text("name", ""), machine);
     LOGGER.info("Home changed by=\"{}\" name={} machine={}", who, Words.printable(name), machine);
     return Outcome.done(
-        "The home of " + HomeEntries.describe(metadata.local(), name) + " is " + machine + STAY,
+        "The home of "
+            + HomeEntries.describe(metadata.local(), name)
+            + " is "
+            + machine
+            + HomeEntries.precedence(name)
+            + STAY,
         null);
   }
 

@@ -227,7 +227,7 @@ final class ParagraphRuns implements ClusterRuns {
     member.get().warming().runs(started(), interpreter);
     boolean reached = member.get().interpreters().provider().running(interpreter, context);
     try {
-      member.get().interpreters().effects().record(started(), interpreter);
+      recordEffects(interpreter);
       if (job.isPresent()) {
         RunningProcess process = paragraph.process().orElse(null);
         if (process != null) {
@@ -246,6 +246,16 @@ final class ParagraphRuns implements ClusterRuns {
       throw e;
     }
     return reached;
+  }
+
+  /** Called before and after a paragraph. Before it, the local state may lack a new process. */
+  private void recordEffects(RemoteInterpreter interpreter) {
+    LocalEffects effects = member.get().interpreters().effects();
+    effects.record(started(), interpreter);
+    jobs.current()
+        .ifPresent(
+            job ->
+                member.get().noteRuns().warn(job, () -> effects.warning(started(), interpreter)));
   }
 
   private boolean takesIds(RemoteInterpreter interpreter, RunningProcess process)
@@ -359,7 +369,7 @@ final class ParagraphRuns implements ClusterRuns {
     }
     try {
       if (reached) {
-        member.get().interpreters().effects().record(started(), interpreter);
+        recordEffects(interpreter);
       }
       if (reached && result != null) {
         tellAboutProcess(interpreter, result);

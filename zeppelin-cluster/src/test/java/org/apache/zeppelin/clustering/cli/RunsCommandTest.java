@@ -227,4 +227,11 @@ public class RunsCommandTest {
     assertEquals(0, runs("A"));
     assertPrinted("waiting: no slot");
   }
+
+  @Test
+  public void aWarningIsShownAndKeepsTheExitStatus() {
+    server.on(RUN, run("succeeded", ",\"warning\":\"away\""));
+    assertEquals(0, runs("A", "r1", "--wait"));
+    assertPrinted("succeeded (away)");
+  }
 }

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -45,6 +46,7 @@ import org.junit.Test;
 /** Where the real placement starts processes on three machines, and what their users are told. */
 public class HomesTest {
 
+  private static final int SLOTS = 50;
   private static final List<String> MACHINES = List.of("a", "b", "c");
 
   // The interpreters, one for each binding mode.
@@ -74,7 +76,8 @@ public class HomesTest {
         new ServerChoice(
             new Candidates(servers),
             homes,
-            new Placement(new TestPlacement().with("weight.processes", 0.0).build()),
+            new Placement(
+                new TestPlacement().with("weight.processes", 0.0).with("max", SLOTS).build()),
             new InterpreterSettings(1, 1, 0, 0, 1, 1_000),
             () -> 0,
             metrics,
@@ -146,10 +149,7 @@ public class HomesTest {
   }
 
   private String notice(GroupRequest request) {
-    return hints
-        .takeNotice(
-            request.interpreterGroupId(), request.userName(), request.noteId(), request::scopes)
-        .orElse("");
+    return hints.takeNotice(request.interpreterGroupId(), request.scopes()).orElse("");
   }
 
   private String hint(GroupRequest request) {
@@ -383,5 +383,118 @@ public class HomesTest {
     server("d", ServerState.ONLINE, 0, 0);
     entries.bringFirst("d:1", List.of("N"));
     assertEquals("c", start(request));
+  }
+
+  @Test
+  public void aHomeYieldsWhileItHasNoProcessSlot() throws IOException {
+    bring("a", "N", "ann");
+    for (int i = 0; i < SLOTS; i++) {
+      assertEquals("a", start(byHand("ann", "N" + i, PER_NOTE)));
+    }
+    GroupRequest request = byHand("ann", "N", SHARED);
+    assertEquals("no warm start", List.of(), choice.withRoom(request));
+    assertEquals("c", start(request));
+    metadata.apply(EntryCommands.remove(Keys.process("note-note/N0")));
+    assertEquals("a", start(request));
+  }
+
+  /** Formats without homes record no launcher either. The upgrade has changed the manager. */
+  private void putOlderProcess(String scope, String host) {
+    String group = "old-" + scope;
+    put(
+        Keys.process(group),
+        EntryValue.process(
+            new ProcessEntry(group, "old", "old", "ann", "N", ProcessState.RUNNING, "b:1", "s")
+                .setHost(host)
+                .setPid(7)));
+  }
+
+  @Test
+  public void aProcessThatIsOlderThanHomesFoundsThatOfItsScope() throws IOException {
+    putOlderProcess("shared_process", "a");
+    putOlderProcess("bob", "b");
+    assertEquals("c", start(byHand("ann", "N", PER_USER)));
+    assertEquals("b", start(byHand("bob", "N", PER_USER)));
+    assertEquals("a", start(byHand("ann", "N", SHARED)));
+    metadata.apply(EntryCommands.remove(Keys.process("old-shared_process")));
+    assertEquals("a", start(byHand("ann", "N", SHARED)));
+  }
+
+  @Test
+  public void anOlderProcessWithAnUnknownAddressIsWhereTheHashHasPutIt() throws IOException {
+    Homes former = new Homes(new InMemoryMetadata(Format.RECORDS - 1), () -> members, true);
+    for (int i = 0; i < 10; i++) {
+      putOlderProcess("u" + i, "unknown");
+      GroupRequest request = byHand("u" + i, "N", PER_USER);
+      assertEquals(former.machines(request.scopes()).get(0), start(request));
+    }
+  }
+
+  @Test
+  public void aFailedStartLeavesAHomeThatAnotherStartUses() throws IOException {
+    GroupRequest failing = byHand("ann", "N", "spark");
+    GroupRequest other = byHand("bob", "M", SHARED);
+    long before = metadata.local().index();
+    start(failing);
+    putProcess(other, "a:1", ProcessState.STARTING);
+    choice.failed(failing, "c:1", before);
+    assertEquals(List.of("c"), homes.machines(other.scopes()));
+    start(other);
+    choice.failed(failing, "c:1", before);
+    assertEquals(List.of("c"), homes.machines(other.scopes()));
+  }
+
+  @Test
+  public void aSuccessfulStartRestoresAHomeThatWasWithdrawnMeanwhile() {
+    GroupRequest warm = byHand("ann", "N", SHARED);
+    long before = metadata.local().index();
+    choice.settle(warm, "a:1");
+    choice.failed(byHand("ann", "N", "spark"), "a:1", before);
+    choice.started(warm, "a:1");
+    assertEquals(List.of("a"), homes.machines(warm.scopes()));
+  }
+
+  @Test
+  public void everyRunAwayFromHomeGetsAWarning() throws IOException {
+    GroupRequest nightly = request("ann", "N", true, List.of(SHARED));
+    bring("a", "N", "ann");
+    start(nightly);
+    assertEquals(Optional.empty(), hints.warning(nightly.interpreterGroupId(), nightly.scopes()));
+    server("a", ServerState.DRAINING, 0, 0);
+    start(nightly);
+    assertFalse(notice(nightly).isEmpty());
+    String warning = hints.warning(nightly.interpreterGroupId(), nightly.scopes()).orElse("");
+    assertTrue(warning, warning.startsWith("Interpreter sh was not on its home machine"));
+  }
+
+  @Test
+  public void aProcessAtItsOwnHomeIsNotSentBackAndForth() throws IOException {
+    entries.set("shared_process", "a");
+    entries.set("bob", "b");
+    assertEquals("b", start(byHand("bob", "OWN", PER_USER)));
+    String notice = notice(byHand("bob", "MIXED", PER_USER, SHARED));
+    assertFalse(notice, notice.contains("Restart"));
+    assertTrue(notice, notice.contains("two homes") && notice.contains("homes --set"));
+    assertTrue(ProcessEnds.isReason(notice));
+  }
+
+  @Test
+  public void usersOfARunningProcessLearnOfAChangedHome() throws IOException {
+    GroupRequest request = byHand("ann", "N", PER_USER);
+    start(request);
+    assertEquals("", notice(request));
+    entries.set("ann", "b");
+    assertTrue(notice(request).contains("is b. Restart"));
+  }
+
+  @Test
+  public void broughtNotesKeepTheirMachinesWhenARestoreRenewsTheEpochs() throws IOException {
+    bring("b", "B", "bob");
+    bring("a", "A", "ann");
+    List<Entry> backup = metadata.local().list(Keys.HOME_PREFIX);
+    assertEquals(5, entries.release(any -> true));
+    backup.forEach(entry -> put(entry.getKey(), entry.getValue()));
+    assertEquals("b", start(byHand("eve", "B", PER_NOTE)));
+    assertEquals("a", start(byHand("eve", "A", PER_NOTE)));
   }
 }

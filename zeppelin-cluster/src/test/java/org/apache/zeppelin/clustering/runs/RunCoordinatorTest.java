@@ -51,6 +51,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
+import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.Before;
@@ -218,6 +219,27 @@ public class RunCoordinatorTest {
   private Optional<Run> run(LocalRun paragraphs) throws IOException {
     RunCoordinator owner = servers.get(0);
     return owner.run(owner.newRun(note, Run.Trigger.REST, "ann").build(), paragraphs);
+  }
+
+  @Test
+  public void aWarningSurvivesTheOwnerAndFailsNothing() throws Exception {
+    arrival = LocalRun.Arrival.ARRIVED;
+    run(
+        new Paragraphs(2) {
+          @Override
+          public Step execute(String id, RunControl control) {
+            control.warn("away");
+            Step step = super.execute(id, control);
+            lost = true;
+            return step;
+          }
+        });
+    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    NODES.get(0).metadata.latest();
+    Run stored = servers.get(0).history(note).get(0);
+    assertEquals("away", stored.warning());
+    assertEquals("away", RunJson.of(stored, false).get("warning").getAsString());
+    assertFalse(RunJson.of(run(new Paragraphs(1)).orElseThrow(), false).has("warning"));
   }
 
   /** Loses the owner after it has sent the first of three paragraphs. */

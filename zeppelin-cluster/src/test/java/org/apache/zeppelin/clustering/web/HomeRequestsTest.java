@@ -66,4 +66,21 @@ public class HomeRequestsTest {
     assertEquals(Optional.empty(), homes.held(metadata.local()));
     assertEquals(List.of(), list());
   }
+
+  @Test
+  public void aHomeIsReleasedByTheNameThatHasSetIt() {
+    List<?> before = list();
+    post("homes", "N", "b");
+    assertEquals(200, post("homes/release", "N", "").status);
+    assertEquals(before, list());
+  }
+
+  @Test
+  public void theAnswerSaysWhichHomeComesFirst() {
+    for (String name : List.of("N", "ann", "brought/a", "shared_process")) {
+      String answer = post("homes", name, "b").message;
+      assertEquals(
+          answer, !name.equals("shared_process"), answer.contains("follows shared_process"));
+    }
+  }
 }

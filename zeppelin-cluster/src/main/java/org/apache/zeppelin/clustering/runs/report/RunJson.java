@@ -31,6 +31,7 @@ public final class RunJson {
     json.addProperty("continued", !run.continuedOn().isEmpty());
     addText(json, "failedParagraph", run.failedParagraph());
     addText(json, "error", run.error());
+    addText(json, "warning", run.warning());
     if (servers) {
       addText(json, "server", run.server());
       JsonArray continued = new JsonArray();

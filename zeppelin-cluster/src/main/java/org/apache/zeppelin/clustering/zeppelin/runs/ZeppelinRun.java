@@ -618,6 +618,10 @@ final class ZeppelinRun implements LocalRun {
       return !job.record().isContinued();
     }
 
+    void warn(String text) {
+      control.warn(text);
+    }
+
     /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
     OptionalLong sends(RunningProcess process) throws IOException {
       try {

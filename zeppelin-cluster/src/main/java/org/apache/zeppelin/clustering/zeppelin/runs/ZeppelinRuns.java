@@ -546,6 +546,11 @@ public final class ZeppelinRuns implements LocalRuns {
     }
   }
 
+  /** Gives the run of the paragraph a warning. Without a run, the text is not asked for. */
+  public void warn(ParagraphJob job, Supplier<Optional<String>> text) {
+    executionOf(job).ifPresent(execution -> text.get().ifPresent(execution::warn));
+  }
+
   /** True if {@link #sends} is going to commit something for the paragraph. */
   public boolean commitsFor(ParagraphJob job) {
     return executionOf(job).filter(ZeppelinRun.Execution::commits).isPresent();

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.warm;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.HomeHints;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -48,19 +47,31 @@ public final class LocalEffects {
     if (!usesFiles(paragraph, interpreter) || paragraph.isAborted()) {
       return Optional.empty();
     }
+    String group = interpreter.getInterpreterGroup().getId();
+    Scopes scopes = scopes(paragraph, interpreter);
+    Optional<String> notice = cluster.hints().takeNotice(group, scopes);
+    return mayLackFile(result) ? cluster.hints().hint(group, scopes) : notice;
+  }
+
+  /** See {@link HomeHints#warning}. */
+  public Optional<String> warning(Paragraph paragraph, RemoteInterpreter interpreter) {
+    return usesFiles(paragraph, interpreter)
+        ? cluster
+            .hints()
+            .warning(interpreter.getInterpreterGroup().getId(), scopes(paragraph, interpreter))
+        : Optional.empty();
+  }
+
+  private Scopes scopes(Paragraph paragraph, RemoteInterpreter interpreter) {
     ManagedInterpreterGroup group = interpreter.getInterpreterGroup();
     Note note = paragraph.getNote();
     String user = user(paragraph);
-    Supplier<Scopes> scopes =
-        () ->
-            SettingScopes.of(
-                group.getInterpreterSetting(),
-                group.getId(),
-                user,
-                note.getId(),
-                forecast.neighbours(note, user, group));
-    Optional<String> notice = cluster.hints().takeNotice(group.getId(), user, note.getId(), scopes);
-    return mayLackFile(result) ? cluster.hints().hint(group.getId(), scopes.get()) : notice;
+    return SettingScopes.of(
+        group.getInterpreterSetting(),
+        group.getId(),
+        user,
+        note.getId(),
+        forecast.neighbours(note, user, group));
   }
 
   private static boolean mayLackFile(InterpreterResult result) {

@@ -44,7 +44,7 @@ function outcome(run) {
   ];
 }
 
-const reason = run => run.error && h('p', {class: 'reason', title: run.error}, run.error);
+const reason = run => [run.error, run.warning].map(text => text && h('p', {class: 'reason', title: text}, text));
 
 const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);
 
