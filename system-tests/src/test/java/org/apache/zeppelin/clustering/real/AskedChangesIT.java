@@ -68,7 +68,7 @@ public class AskedChangesIT {
                 "/old/lab",
                 jupyter("first"),
                 "/old/export",
-                note("first"),
+                exported("first"),
                 "/old/job",
                 scheduled("first", CRON, "ann"))
             .entrySet()) {
@@ -115,6 +115,10 @@ public class AskedChangesIT {
 
   private static String note(String word) {
     return "{\"paragraphs\":[{\"text\":\"%md " + word + "\"}]}";
+  }
+
+  private static String exported(String word) {
+    return note(word).replace("}]", ",\"id\":\"paragraph_1\"}]");
   }
 
   private static String scheduled(String word, String cron, String user) {
@@ -242,7 +246,7 @@ public class AskedChangesIT {
   @Test
   public void notesThatRelease010HasImportedFollowOnlyTheirFiles() throws Exception {
     write("old/lab.ipynb", jupyter("second"));
-    write("old/export.json", note("second"));
+    write("old/export.json", exported("second"));
     write("old/job.ipynb", jupyter("draft"));
     assertHas(run(1, "import", files).out, "old/job.ipynb is not imported", "2 updated");
     assertHas(shown(bob, "/old/lab"), "second");

@@ -112,7 +112,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
     Json request =
         Json.object("directory", backup.toString())
-            .with("only", only)
+            // An earlier release behind the same address finds nothing to restore.
+            .with(dryRun ? "dryRunOnly" : "only", only)
             .with("replace", String.valueOf(replace))
             .with("force", String.valueOf(force))
             .with("dryRun", String.valueOf(dryRun));

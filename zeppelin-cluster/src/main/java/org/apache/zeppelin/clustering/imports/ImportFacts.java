@@ -34,6 +34,9 @@ public interface ImportFacts {
   /** True if the note equals the file, apart from id, path, schedule and origin. */
   boolean hasTextOfFile(String noteId) throws IOException;
 
+  /** True if a paragraph of the note has the id or the text of one in the file. */
+  boolean sharesParagraph(String noteId) throws IOException;
+
   NoteSchedule scheduleOf(String noteId) throws IOException;
 
   NoteOrigin originOf(String noteId) throws IOException;

@@ -71,7 +71,7 @@ public final class NotePlan {
     return plan;
   }
 
-  private void findNote(ImportRequest request, ImportFacts facts) {
+  private void findNote(ImportRequest request, ImportFacts facts) throws IOException {
     path = request.path;
     if (!request.id.isEmpty()) {
       id = NotebookDirectory.storedId(request.id);
@@ -81,7 +81,7 @@ public final class NotePlan {
       return;
     }
     Optional<String> atPath = facts.noteAt(path);
-    id = atPath.orElseGet(facts::newId);
+    id = atPath.isEmpty() || isDraft(atPath.get(), request, facts) ? facts.newId() : atPath.get();
     if (request.formerId.isEmpty()) {
       return;
     }
@@ -92,12 +92,31 @@ public final class NotePlan {
     if (unmoved && atPath.isEmpty()) {
       id = formerId;
       path = formerPath;
+    } else if (former.isPresent()
+        && atPath.isEmpty()
+        && (facts.hasTextOfFile(formerId)
+            || former.get().endsWith(formerPath.replaceFirst(".*/", "/")))) {
+      throw new IllegalArgumentException(
+          "An earlier release has imported a file with this name as the note "
+              + former.get()
+              + ". Rename the file or note");
     } else if (unmoved || (former.isPresent() && atPath.isEmpty())) {
       warnings.add(
           "An earlier release may have imported this file as "
               + former.get()
               + ". If so, remove one of the two notes");
     }
+  }
+
+  /**
+   * True if a {@code .zpln} file would inherit the privacy of a found file that nobody has shared.
+   */
+  private static boolean isDraft(String noteId, ImportRequest request, ImportFacts facts)
+      throws IOException {
+    Permission own = ImportRequest.privateTo(request.user);
+    return facts.permissionOf(noteId).equals(Optional.of(own))
+        && !request.permission.orElseGet(facts::defaultPermission).equals(own)
+        && yields(facts.originOf(noteId), request);
   }
 
   private void add(ImportRequest request, ImportFacts facts) throws IOException {
@@ -128,7 +147,8 @@ public final class NotePlan {
         origin.with(
             facts.isJupyter() && request.format == FileFormat.UNKNOWN
                 ? FileFormat.IPYNB
-                : request.format);
+                : request.format,
+            path);
     takeSchedule(request, facts);
     int revisions = facts.revisionsOfFile();
     parts.put("text", "added");
@@ -140,12 +160,20 @@ public final class NotePlan {
   private void replace(ImportRequest request, ImportFacts facts, String presentPath)
       throws IOException {
     origin = facts.originOf(id);
-    if (request.source == Source.FOUND && !isOriginOfNote(request)) {
+    if (request.source == Source.FOUND && !isOriginOfNote(request, facts)) {
       throw new IllegalArgumentException(
           "The note " + presentPath + " was not imported from this file. Rename the file or note");
     }
+    boolean takesOver = yields(origin, request);
+    if (takesOver) {
+      warnings.add("The note came from a file of another format, and keeps its permissions");
+    }
+    if (request.source == Source.FOUND && origin.format == FileFormat.UNKNOWN) {
+      // A .zpln file may have set the schedule.
+      origin = origin.with(NoteSchedule.NONE);
+    }
     if (!presentPath.equals(path)) {
-      if (!yields(origin, request)) {
+      if (!takesOver) {
         throw new IllegalArgumentException(
             "The note with the id " + id + " is " + presentPath + ". Rename the file or note");
       }
@@ -156,23 +184,26 @@ public final class NotePlan {
     formerSchedule = facts.scheduleOf(id);
     schedule = formerSchedule;
     if (!request.source.isBackup()) {
-      origin = request.format == FileFormat.UNKNOWN ? origin : origin.with(request.format);
+      origin = request.format == FileFormat.UNKNOWN ? origin : origin.with(request.format, path);
       takeSchedule(request, facts);
     }
     boolean sameText = facts.hasTextOfFile(id);
     boolean sameSchedule = schedule.equals(formerSchedule);
-    result = sameText && sameSchedule && moves.isEmpty() ? Result.UNCHANGED : Result.UPDATED;
+    result = sameText && sameSchedule && !takesOver ? Result.UNCHANGED : Result.UPDATED;
     parts.put("text", sameText ? KEPT : "replaced");
     parts.put("schedule", sameSchedule ? KEPT : schedule + " instead of " + formerSchedule);
     parts.put("revisions", result == Result.UPDATED ? "former and new text added" : KEPT);
   }
 
-  private boolean isOriginOfNote(ImportRequest request) {
+  private boolean isOriginOfNote(ImportRequest request, ImportFacts facts) throws IOException {
+    if (origin.format == request.format) {
+      return origin.mayBeAt(path) || facts.sharesParagraph(id);
+    }
     // A file without an id in its name can have added only a note with a UUID.
-    return origin.format == request.format
-        || (origin.format == FileFormat.UNKNOWN
-            && request.format == FileFormat.JSON
-            && (!request.id.isEmpty() || id.length() == UUID_CHARS));
+    return origin.format == FileFormat.UNKNOWN
+        && request.format == FileFormat.JSON
+        && (!request.id.isEmpty() || id.length() == UUID_CHARS)
+        && facts.sharesParagraph(id);
   }
 
   /** A note from a file of another format does not block a {@code .zpln} file. */
@@ -203,17 +234,26 @@ public final class NotePlan {
 
   private void takeSchedule(ImportRequest request, ImportFacts facts) {
     NoteSchedule wanted = facts.scheduleInFile();
-    if (!wanted.exists() && schedule.exists() && !origin.hasSet(schedule)) {
+    boolean ofUser = schedule.exists() && !origin.hasSet(schedule);
+    if (!wanted.exists() && ofUser) {
       warnings.add(
-          "The file has no schedule. The note keeps " + schedule + ", which a user has set");
+          "The file has no schedule. The note keeps " + schedule + ", which this file has not set");
       return;
     }
     if (wanted.exists()) {
       Optional<String> never = facts.whyNeverDue(wanted.cron(), path);
       never.ifPresent(
           why -> warnings.add("The schedule '" + wanted.cron() + "' never runs: " + why));
-      boolean checked = wanted.namesUser() || request.source == Source.FOUND;
-      if (checked && !wanted.equals(schedule) && !mayRun(wanted, facts)) {
+      boolean found = request.source == Source.FOUND;
+      boolean checked = (wanted.namesUser() || found || ofUser) && !wanted.equals(schedule);
+      boolean doubtful = checked && !mayRun(wanted.user(), List.of(), facts);
+      if (doubtful && !found && mayRun(wanted.user(), wanted.roles(), facts)) {
+        // Some realms have the roles of a user only during a login.
+        warnings.add(
+            "Only the roles in the file let "
+                + wanted.user()
+                + " run the note. Check that the user still has them");
+      } else if (doubtful) {
         warnings.add(
             "The schedule "
                 + wanted
@@ -226,13 +266,13 @@ public final class NotePlan {
       }
     }
     schedule = wanted;
-    origin = new NoteOrigin(origin.format, wanted);
+    origin = origin.with(wanted);
   }
 
   /** Zeppelin's rule: an empty list admits everybody, and higher rights include lower ones. */
-  private boolean mayRun(NoteSchedule wanted, ImportFacts facts) {
-    Set<String> names = new HashSet<>(facts.namesOf(wanted.user()));
-    names.addAll(wanted.roles());
+  private boolean mayRun(String user, List<String> roles, ImportFacts facts) {
+    Set<String> names = new HashSet<>(facts.namesOf(user));
+    names.addAll(roles);
     return facts.mayRunAll(names)
         || Stream.of(Kind.OWNERS, Kind.WRITERS, Kind.RUNNERS)
             .map(permission::names)

@@ -187,12 +187,14 @@ public final class ClusterActions {
     JsonBody body = new JsonBody(content);
     Path directory = directory(body);
     Source source = flag(body, "replace") ? Source.REPLACING_BACKUP : Source.BACKUP;
+    boolean dryRun = flag(body, "dryRun");
     boolean force = flag(body, "force");
     if (!Files.isDirectory(directory)) {
       throw new IllegalArgumentException(
           "This server has no directory " + directory + ". Use the server that has the backup");
     }
-    BackupPart part = BackupPart.find(directory, body.text("only", ""));
+    BackupPart part =
+        BackupPart.find(directory, body.text("only", dryRun ? body.text("dryRunOnly", "") : ""));
     List<String> lacks = new ArrayList<>(BackupRestore.faults(part.backup()));
     if (!lacks.isEmpty() && !force) {
       throw new IllegalArgumentException(
@@ -217,7 +219,7 @@ public final class ClusterActions {
               Optional.of(permission),
               user));
     }
-    List<Map<String, Object>> notes = ready.restore(part, requests, flag(body, "dryRun"));
+    List<Map<String, Object>> notes = ready.restore(part, requests, dryRun);
     return Outcome.done(
         "",
         Map.of(

@@ -115,7 +115,9 @@ final class Health {
                         + " lacks: "
                         + String.join(", ", users)
                         + ".",
-                    "Restart each server whose file you change. When all lack an account, its tokens are deleted."));
+                    "Restart each server whose file you change. When all lack an account, its tokens are deleted.",
+                    "An offline server counts as having the account. To end a token at once, use"
+                        + " 'zeppelin-cluster tokens --revoke ID'."));
           }
         });
     return statements;

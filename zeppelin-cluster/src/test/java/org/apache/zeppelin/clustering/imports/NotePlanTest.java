@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.imports;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -170,6 +171,11 @@ public class NotePlanTest {
     }
 
     @Override
+    public boolean sharesParagraph(String id) {
+      return notes.get(id).text % 2 == text % 2;
+    }
+
+    @Override
     public NoteSchedule scheduleOf(String id) {
       return notes.get(id).schedule;
     }
@@ -218,7 +224,8 @@ public class NotePlanTest {
   private static NoteSchedule schedule(Random random) {
     JsonObject config = new JsonObject();
     config.addProperty("cron", any(random, List.of("", "0 0 3 * * ?", "0 0 4 * * ?")));
-    config.addProperty("cronExecutingUser", any(random, USERS));
+    config.addProperty("cronExecutingUser", random.nextInt(4) == 0 ? "" : any(random, USERS));
+    config.addProperty("cronExecutingRoles", any(random, List.of("", "[\"ann\"]")));
     return new NoteSchedule(config);
   }
 
@@ -314,9 +321,17 @@ public class NotePlanTest {
     forAll(
         (trial, note) -> {
           if (note.schedule.exists() && !note.schedule.equals(trial.former("schedule"))) {
-            assertTrue(
-                note.permission.equals(Permission.PUBLIC)
-                    || note.permission.names(Kind.OWNERS).contains(note.schedule.user()));
+            Set<String> owners = note.permission.names(Kind.OWNERS);
+            if (owners.isEmpty() || owners.contains(note.schedule.user())) {
+              return;
+            }
+            assertNotEquals(Source.FOUND, trial.request.source);
+            NoteSchedule former = trial.plan.formerSchedule();
+            boolean ofUser = former.exists() && !trial.origins.get(trial.plan.id()).hasSet(former);
+            if (note.schedule.namesUser() || ofUser) {
+              assertTrue(note.schedule.roles().containsAll(owners));
+              assertTrue(trial.plan.json().get("warnings").toString().contains("Only the roles"));
+            }
           }
         });
   }
@@ -343,9 +358,37 @@ public class NotePlanTest {
           if (trial.plan.result() == NotePlan.Result.ADDED) {
             assertFalse(trial.before.containsKey(trial.innerId));
           } else {
-            FileFormat former = trial.origins.get(trial.plan.id()).format;
+            NoteOrigin origin = trial.origins.get(trial.plan.id());
+            FileFormat former = origin.format;
+            if (former == FileFormat.UNKNOWN || !origin.mayBeAt(note.path)) {
+              assertEquals("a shared paragraph", (int) trial.former("text") % 2, trial.text % 2);
+            }
             assertEquals(
                 former == FileFormat.UNKNOWN ? FileFormat.JSON : former, trial.request.format);
+          }
+        });
+  }
+
+  @Test
+  public void aZplnInheritsNothingFromADraftAndDoublesNoMovedNote() throws IOException {
+    forAll(
+        (trial, note) -> {
+          ImportRequest request = trial.request;
+          if (request.source != Source.DEPLOYED || request.format != FileFormat.ZPLN) {
+            return;
+          }
+          assertFalse(note.origin.format.isForeign());
+          if (!request.id.isEmpty()) {
+            return;
+          }
+          if (trial.plan.result() != NotePlan.Result.ADDED) {
+            boolean draft =
+                trial.origins.get(trial.plan.id()).format.isForeign()
+                    && note.permission.equals(ImportRequest.privateTo("ann"));
+            assertFalse(
+                draft && note.path.equals(request.path) && !note.permission.equals(trial.usual));
+          } else if (trial.before.containsKey(request.formerId) && trial.plan.moves().isEmpty()) {
+            assertFalse(trial.hasTextOfFile(request.formerId));
           }
         });
   }

@@ -8,8 +8,10 @@ import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.text.ParseException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -148,6 +150,22 @@ final class FileFacts implements ImportFacts {
     return note.getParagraphCount() == parsed.getParagraphCount()
         && content(note).equals(content(parsed))
         && PersonalCopies.addsNone(parsed, note);
+  }
+
+  @Override
+  public boolean sharesParagraph(String noteId) throws IOException {
+    return !Collections.disjoint(idsAndTexts(stored(noteId)), idsAndTexts(parsed));
+  }
+
+  private static Set<String> idsAndTexts(Note note) {
+    Set<String> marks = new HashSet<>();
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      marks.add(note.getParagraph(i).getId());
+      marks.add(note.getParagraph(i).getText());
+    }
+    // Most notes end with an empty paragraph.
+    marks.removeIf(mark -> mark == null || mark.strip().matches("(%\\S*)?"));
+    return marks;
   }
 
   private JsonObject content(Note note) {
