@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import net.bytebuddy.asm.Advice;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.zeppelin.notebook.Note;
@@ -115,15 +116,15 @@ final class StorageHooks {
     private Saving() {}
 
     @Advice.OnMethodEnter
-    static Runnable enter() {
+    static Consumer<Boolean> enter() {
       Cluster cluster = ClusterHooks.cluster();
       return cluster == null ? null : cluster.storages().saving();
     }
 
     @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter Runnable ended) {
+    static void exit(@Advice.Enter Consumer<Boolean> ended, @Advice.Thrown Throwable failure) {
       if (ended != null) {
-        ended.run();
+        ended.accept(failure == null);
       }
     }
   }

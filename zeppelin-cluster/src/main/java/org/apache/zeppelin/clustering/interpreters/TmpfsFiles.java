@@ -36,6 +36,9 @@ final class TmpfsFiles {
   /** By device and inode, in the form of /proc/PID/maps. */
   private final Map<String, Path> names = new HashMap<>();
 
+  /** The bytes that each file already had. */
+  private final Map<String, Long> former = new HashMap<>();
+
   private long writtenAtSearch;
 
   /** Returns the bytes of the files. Mapped ones are part of the memory of their processes. */
@@ -44,6 +47,7 @@ final class TmpfsFiles {
     if (names.isEmpty() && Math.abs(written - writtenAtSearch) < SEARCH_AFTER_BYTES) {
       return 0;
     }
+    long lately = Math.max(0, written - writtenAtSearch);
     writtenAtSearch = written;
     Map<String, Long> sizes = new HashMap<>();
     names.values().forEach(name -> measure(name, sizes, LinkOption.NOFOLLOW_LINKS));
@@ -61,8 +65,12 @@ final class TmpfsFiles {
           .filter(words -> words.length > 4)
           .forEach(words -> names.remove(words[3] + " " + words[4]));
     }
+    former.keySet().retainAll(names.keySet());
+    names.keySet().forEach(id -> former.putIfAbsent(id, Math.max(0, sizes.get(id) - lately)));
+    former.replaceAll((id, bytes) -> Math.min(bytes, sizes.get(id)));
     // A file can have holes, and other writers.
-    return Math.min(written, names.keySet().stream().mapToLong(sizes::get).sum());
+    return Math.min(
+        written, names.keySet().stream().mapToLong(id -> sizes.get(id) - former.get(id)).sum());
   }
 
   /** Measures the open files, which may be deleted, and records those that are being written. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,13 +17,23 @@ public final class StorageWatch {
 
   private static final long READ_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** A save may take this many times the limit of a read, because notes can be large. */
+  private static final int SAVE_FACTOR = 6;
+
+  /** So many saves that fail in a row count like one that hangs. */
+  private static final int FAILURES = 3;
+
+  private static final long FORGET_FAILURES_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final long timeoutNanos;
   private final Executor executor;
   private final LongSupplier nanoTicker;
 
-  /** When each unfinished call began, the oldest first. */
+  /** When each unfinished save began, the oldest first. */
   private final List<Long> calls = new ArrayList<>();
 
+  private int failures;
+  private long failedNanos;
   private boolean reading;
   private long nextReadNanos;
 
@@ -41,14 +52,16 @@ public final class StorageWatch {
     this.nextReadNanos = nanoTicker.getAsLong();
   }
 
-  /** Call this before a call to the storage, and run the result after it. */
-  public synchronized Runnable begin() {
+  /** Call this before a save. Afterwards, tell the result whether it has succeeded. */
+  public synchronized Consumer<Boolean> begin() {
     Long began = nanoTicker.getAsLong();
     calls.add(began);
-    return () -> end(began);
+    return saved -> end(began, saved);
   }
 
-  private synchronized void end(Long began) {
+  private synchronized void end(Long began, boolean saved) {
+    failures = saved ? 0 : failures + 1;
+    failedNanos = nanoTicker.getAsLong();
     calls.remove(began);
   }
 
@@ -62,7 +75,6 @@ public final class StorageWatch {
     if (!reading && now - nextReadNanos >= 0) {
       reading = true;
       nextReadNanos = now + READ_EVERY_NANOS;
-      calls.add(now);
       executor.execute(
           () -> {
             try {
@@ -73,12 +85,16 @@ public final class StorageWatch {
           });
     }
     boolean before = hangs;
-    hangs = lastReadWasLate || (!calls.isEmpty() && isLate(calls.get(0)));
+    failures = now - failedNanos < FORGET_FAILURES_NANOS ? failures : 0;
+    hangs =
+        lastReadWasLate
+            || (reading && isLate(nextReadNanos - READ_EVERY_NANOS))
+            || (!calls.isEmpty() && now - calls.get(0) >= SAVE_FACTOR * timeoutNanos)
+            || failures >= FAILURES;
     return hangs != before;
   }
 
   private synchronized void endRead(long began) {
-    end(began);
     reading = false;
     lastReadWasLate = isLate(began);
   }

@@ -56,6 +56,7 @@ final class ReachHealth {
         "Check the storage in zeppelin.notebook.storage, and the network from "
             + servers
             + " to it.",
+        "If the storage refuses saves, the logs of the servers have the reason.",
         "If the storage is only slow, raise zeppelin.cluster.disk.timeout.ms.");
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
@@ -126,7 +127,7 @@ final class SharedStorages implements ClusterStorages {
   }
 
   @Override
-  public Runnable saving() {
+  public Consumer<Boolean> saving() {
     return watch.begin();
   }
 

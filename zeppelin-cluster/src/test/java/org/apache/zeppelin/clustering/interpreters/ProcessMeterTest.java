@@ -135,4 +135,14 @@ public class ProcessMeterTest {
         0,
         0);
   }
+
+  @Test
+  public void onlyTheAppendedPartOfAFileCounts() throws Exception {
+    assertAbout(
+        megabytes(
+            "os.truncate(name, 500 * M); open(os.devnull, 'wb').write(bytes(200 * M))",
+            "f = open(name, 'ab', 0); f.write(bytes(20 * M))"),
+        0,
+        20);
+  }
 }

@@ -86,9 +86,11 @@ final class PeerChecks {
                       .allMatch(port -> probe.probe(host, port) == Probe.Outcome.REFUSED))
           .ifPresent(
               any ->
-                  findings.problem(
-                      host + " refuses all ports of " + PortRange.EVENTS + NO_TAKEOVER,
-                      PortRange.OPEN));
+                  findings.note(
+                      host
+                          + " refuses all ports of "
+                          + PortRange.EVENTS
+                          + ". Restart it with this range, or open the range in the firewall"));
     }
     if (processes.isPresent()) {
       passes(host, PortRange.PROCESSES, processes.get());

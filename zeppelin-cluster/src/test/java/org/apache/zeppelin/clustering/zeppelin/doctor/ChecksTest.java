@@ -195,6 +195,8 @@ public class ChecksTest {
     expect();
     takeover(Set.of(6000, 8080), Outcome.REFUSED, "7001:7001", "7002:7199");
     takeover(Set.of(6000, 7001, 7002, 8080), Outcome.SILENT, "7001:7001", "7002:7199");
-    expect("b refuses all ports", "b:7199 does not answer");
+    expect("b:7199 does not answer");
+    assertEquals(1, findings.notes().size());
+    assertTrue(findings.notes().get(0).startsWith("b refuses all ports"));
   }
 }
