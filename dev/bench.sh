@@ -41,6 +41,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  process, and a start for a run; compared with the same before the users came
   calls          calls over TLS to interpreter processes on other machines; compared with the same
                  calls in clear text
+  trips          round trips between three machines for a blocking REST run of print(x), and for an
+                 edit: the time that a round trip of 40 ms adds, for each called server and each
+                 owner. Without %python, it uses %sample. Needs root and gcc; takes under 2 minutes
   team           sixty users who edit and run their notes every 1 to 5 s, on three and five servers:
                  processor time, fsyncs, messages and bytes for an action, waiting times, threads
                  and idle load; compared with one plain Zeppelin, which runs first. Needs gcc and
@@ -117,7 +120,7 @@ case $what in
     exit 0
     ;;
   metadata | start | notes | scale | server | calls) rounds=5 ;;
-  warm) rounds=5 ;;
+  warm | trips) rounds=5 ;;
   failover) rounds=10 ;;
   typing) rounds=4 ;;
   cost) rounds=1 ;;

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.real.FailoverBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
 import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
+import org.apache.zeppelin.clustering.real.RoundTripBench;
 import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.SoakBench;
@@ -86,6 +87,9 @@ public final class Main {
       case "calls":
         new TunnelBench(dir, rounds, report).run();
         new DistantBench(dir, rounds, report).run();
+        break;
+      case "trips":
+        new RoundTripBench(dir, rounds, report).run();
         break;
       case "warm":
         new WarmBench(dir, rounds, report).run();

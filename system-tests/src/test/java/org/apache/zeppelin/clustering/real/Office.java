@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -15,11 +16,12 @@ import java.util.stream.Stream;
 final class Office implements AutoCloseable {
   static final int SERVERS = 3;
 
-  private static final Map<String, String> PASSWORDS =
+  static final Map<String, String> PASSWORDS =
       Map.of("ann", "spring", "bob", "autumn", "eve", "winter");
 
   private final Path dir;
   private final Closer parts = Closer.create();
+  private RealCluster servers;
 
   /** Its requests are those of ann, an administrator. */
   RealCluster cluster;
@@ -43,20 +45,19 @@ final class Office implements AutoCloseable {
             .allMatch(p -> LocalProgram.find(p).isPresent());
   }
 
-  void open() throws Exception {
+  void open(String... settings) throws Exception {
     Path shiro = Files.createDirectories(dir).resolve("shiro.ini");
     Logins.writeShared(shiro);
-    RealCluster servers =
-        RealCluster.onMachines(
-            dir.resolve("cluster"),
-            SERVERS,
-            "--fresh",
-            "--set",
-            RealCluster.FIXED_OWNERS,
-            "--shiro",
-            shiro.toString());
+    List<String> options =
+        new ArrayList<>(
+            List.of("--fresh", "--set", RealCluster.FIXED_OWNERS, "--shiro", shiro.toString()));
+    for (String setting : settings) {
+      options.addAll(List.of("--set", setting));
+    }
+    servers =
+        RealCluster.onMachines(dir.resolve("cluster"), SERVERS, options.toArray(new String[0]));
     parts.register(servers::close);
-    cluster = servers.asSoonAsPossible(SERVERS, "ann", PASSWORDS.get("ann"));
+    cluster = logIn("ann");
     cluster.awaitOnline(SERVERS);
     nginx =
         Balancer.nginx(
@@ -72,6 +73,10 @@ final class Office implements AutoCloseable {
             SERVERS,
             Files.createDirectories(dir.resolve("haproxy")));
     parts.register(haproxy::close);
+  }
+
+  RealCluster logIn(String user) throws IOException, InterruptedException {
+    return servers.asSoonAsPossible(SERVERS, user, PASSWORDS.get(user));
   }
 
   /** The caller closes the browser. */

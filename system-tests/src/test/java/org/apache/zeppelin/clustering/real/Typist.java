@@ -54,7 +54,7 @@ final class Typist implements AutoCloseable {
     server();
   }
 
-  private static String script(String name) throws IOException {
+  static String script(String name) throws IOException {
     try (InputStream file = Typist.class.getResourceAsStream("/page/" + name + ".js")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     }

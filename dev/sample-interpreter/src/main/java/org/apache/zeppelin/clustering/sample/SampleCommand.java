@@ -39,6 +39,7 @@ final class SampleCommand {
     RESOURCE("NAME"),
     RUN("NOTE"),
     SET("NAME", "VALUE"),
+    SH("COMMAND"),
     SHARE("NAME", "VALUE"),
     SHARED("NAME"),
     SLEEP("MILLIS"),

@@ -112,8 +112,11 @@ public final class SampleInterpreter extends Interpreter {
     try {
       for (SampleCommand command : commands) {
         if (!run.execute(command)) {
-          return new InterpreterResult(
-              InterpreterResult.Code.ERROR, "cancelled in '" + command + "'");
+          return run.terminated
+              ? new InterpreterResult(
+                  InterpreterResult.Code.INCOMPLETE, "Paragraph received a SIGTERM")
+              : new InterpreterResult(
+                  InterpreterResult.Code.ERROR, "cancelled in '" + command + "'");
         }
       }
       return new InterpreterResult(InterpreterResult.Code.SUCCESS);
@@ -178,6 +181,9 @@ public final class SampleInterpreter extends Interpreter {
     private final Consumer<String> children;
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private volatile int progress;
+
+    /** SIGTERM has ended a shell. Zeppelin's %sh reports that as INCOMPLETE, not as an error. */
+    private boolean terminated;
 
     private Run(InterpreterContext context, Properties properties, Consumer<String> children) {
       this.children = children;
@@ -270,6 +276,8 @@ public final class SampleInterpreter extends Interpreter {
         case SET:
           VARIABLES.put(command.text(0), command.text(1));
           return true;
+        case SH:
+          return shell(command.text(0));
         case SHARE:
           context.getResourcePool().put(command.text(0), command.text(1));
           return true;
@@ -385,6 +393,26 @@ public final class SampleInterpreter extends Interpreter {
               client.getParagraphList(user, noteId).stream()
                   .map(ParagraphInfo::getParagraphText)
                   .collect(Collectors.joining("\n")));
+    }
+
+    /** Runs a command whose output fits into a pipe. As in %sh, a cancel sends SIGTERM. */
+    private boolean shell(String command) throws IOException, InterruptedException {
+      Process shell = new ProcessBuilder("bash", "-c", command).redirectErrorStream(true).start();
+      try {
+        while (!shell.waitFor(10, TimeUnit.MILLISECONDS)) {
+          if (!pause(0)) {
+            shell.toHandle().destroy();
+          }
+        }
+        context.out.write(shell.getInputStream().readAllBytes());
+      } finally {
+        shell.destroy();
+      }
+      terminated = shell.exitValue() == 128 + 15;
+      if (!terminated && shell.exitValue() != 0) {
+        throw new IOException("ExitValue: " + shell.exitValue());
+      }
+      return !terminated;
     }
 
     private boolean stream(int lines, int millis) throws IOException, InterruptedException {
