@@ -20,6 +20,8 @@ import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.helium.ApplicationException;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.resource.ResourceSet;
+import org.apache.zeppelin.scheduler.Job;
+import org.apache.zeppelin.scheduler.JobListener;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
@@ -95,6 +97,26 @@ public final class ReceivedParagraphs extends Application {
     }
   }
 
+  /**
+   * Zeppelin cancels a queued job only by its status, and the scheduler would still execute it.
+   * This replaces Zeppelin's listener, on whose monitor the calls wait for the job.
+   */
+  @SuppressWarnings("rawtypes") // The interface is generic only in some releases.
+  private static final class StaysAborted implements JobListener {
+    @Override
+    public void onProgressUpdate(Job job, int progress) {
+      // Servers ask for the progress.
+    }
+
+    @Override
+    public synchronized void onStatusChange(Job job, Job.Status before, Job.Status after) {
+      if (after == Job.Status.ABORT) {
+        JobQueue.setAborted(job, true);
+      }
+      notifyAll();
+    }
+  }
+
   /** Stands for Zeppelin's map of jobs, into which each job is put before it is submitted. */
   private static final class Jobs implements InvocationHandler, BinaryOperator<String> {
     private final Map<Object, Object> byParagraph;
@@ -145,6 +167,7 @@ public final class ReceivedParagraphs extends Application {
         recordMark(mark, job);
       }
       if (run != null) {
+        ((Job<?>) job).setListener(new StaysAborted());
         byRun.values().removeIf(known -> known.get() == null);
         byRun.put(run, new WeakReference<>(job));
         AuthenticationInfo user = context.getAuthenticationInfo();
