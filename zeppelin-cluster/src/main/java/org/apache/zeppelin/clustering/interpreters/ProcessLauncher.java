@@ -40,6 +40,7 @@ final class ProcessLauncher {
    */
   RunningProcess start(GroupRequest request, long epoch) throws IOException, StaleException {
     String group = request.interpreterGroupId();
+    supervisor.requireNotStopping();
     turns.begin(group, () -> endOlderStart(group, epoch));
     try {
       return measured(request, epoch);

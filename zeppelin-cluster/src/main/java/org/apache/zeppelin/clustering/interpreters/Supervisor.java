@@ -229,6 +229,13 @@ public final class Supervisor {
 
   // Start and takeover.
 
+  /** After {@link #stopAll}, a new process would be ended in the middle of its first paragraph. */
+  synchronized void requireNotStopping() throws IOException {
+    if (shuttingDown) {
+      throw new IOException("the server is stopping");
+    }
+  }
+
   /**
    * Commits the address of a process that this server has started.
    *

@@ -76,6 +76,14 @@ public class InterpreterClusterTest extends ProcessServers {
   }
 
   @Test
+  public void aStoppingServerStartsNoProcess() throws Exception {
+    nodes.get(0).cluster.stopAll();
+    RunningProcess process = find(0);
+    assertTrue(process.toString(), !process.manager().equals(nodes.get(0).id));
+    assertEquals(1, world.all().size());
+  }
+
+  @Test
   public void otherServersAttachToAProcessAndStopIt() throws Exception {
     RunningProcess process = find(0);
     assertEquals(process.toString(), find(1).toString());
