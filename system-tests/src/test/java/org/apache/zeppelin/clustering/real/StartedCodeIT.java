@@ -220,14 +220,19 @@ public class StartedCodeIT {
 
   @Test
   public void jobThatIsCancelledInTheQueueOfItsProcessDoesNotRun() throws Exception {
-    Note note = busyNote("sent");
+    Note note = new Note("sent", QUEUE, QUEUE, QUEUE, QUEUE);
+    // Zeppelin 0.12 sends one job at a time, so another server's note must occupy the process.
+    String other = ann.note(1, "other", note.texts.get(0));
+    ann.start(1, other, ann.paragraphIds(1, other).get(0));
+    note.awaitStart();
     note.post(ann, 1, "form");
+
     String sent = "Run paragraph [paragraph_id: " + note.ids.get(1);
     ann.await("the job's turn", () -> ann.log(OWNER).contains(sent), found -> found);
     note.post(ann, 2, "form");
     note.post(ann, 3, "form");
     ann.delete(1, "/notebook/job/" + note.id + "/" + note.ids.get(1));
-    note.assertRan("0 started ann form", "2 started ann form", "3 started ann form");
+    note.assertRan("0 started ann none", "2 started ann form", "3 started ann form");
   }
 
   @Test
@@ -354,7 +359,7 @@ public class StartedCodeIT {
   @Test
   public void queuedJobNeedsTheRightWhenItIsSent() throws Exception {
     Note note = busyNote("right");
-    // Zeppelin sends one job ahead.
+    // Zeppelin 0.10 sends one job ahead.
     note.post(ann, 1, "form");
     queueAndDeny(note, 2);
     note.assertRan("0 started ann form", "1 started ann form");
