@@ -94,6 +94,20 @@ public class StoppedProcessCases {
     assertToldOnce(notes, "crashed|killed|unexpectedly");
   }
 
+  @Test
+  public void afterASuccessAPageOnAnotherServerGetsTheReason() throws Exception {
+    String note = cluster.note(1, "told/page");
+    echo(note).success();
+    withoutProcesses();
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      assertEquals("hi", echo(note).success());
+      cluster.await(
+          "the notice",
+          () -> page.heard("NOTICE").toString(),
+          all -> all.contains("was restarted"));
+    }
+  }
+
   private static RealCluster.Outcome echo(String note) throws Exception {
     return cluster.run(3, note, cluster.paragraph(3, note, "%sample echo hi"));
   }

@@ -41,6 +41,19 @@ public class TakeoverCases {
   }
 
   @Test
+  public void confValuesOutliveADrainAndARestartBeforeTheFirstCode() throws Exception {
+    String restart = "/interpreter/setting/restart/" + SETTING;
+    cluster.put(1, restart, null);
+    cluster.run(1, "%sample.conf\ntarget staging").success();
+    for (String step : List.of("drain", "stop", "start")) {
+      cluster.script(step, "1");
+    }
+    cluster.awaitOnline(SERVERS);
+    assertEquals("staging", cluster.run(1, "%sample property target").success());
+    cluster.put(1, restart, null);
+  }
+
+  @Test
   public void processKeepsItsVariablesWhenItsManagerIsKilled() throws Exception {
     String pid = cluster.run(1, "%sample pid").success();
     cluster.run(2, "%sample set colour green").success();

@@ -128,7 +128,8 @@ final class FiringClaims {
       boolean certain = false;
       while (true) {
         String session = servers.requireSession();
-        Optional<FiringEntry> entry = seen.map(e -> healed(e.getValue().getFiring(), session));
+        Optional<FiringEntry> entry =
+            seen.map(e -> healed(noteId, e.getValue().getFiring(), session));
         boolean acts = runnerActs(entry, session);
         if (FiringDecision.of(entry, time, acts, false, false) == FiringDecision.DONE) {
           return Outcome.DECIDED;
@@ -189,12 +190,19 @@ final class FiringClaims {
   }
 
   /** Only the leader's answer counts: a clock that is behind would open decided firings again. */
-  private FiringEntry healed(FiringEntry entry, String session) {
+  private FiringEntry healed(String noteId, FiringEntry entry, String session) {
     if (entry.getLateMillis() <= servers.scheduleClock().estimate()) {
       return entry;
     }
     OptionalLong now = servers.confirmedTime(session);
-    return now.isPresent() ? FiringChange.heal(entry, now.getAsLong()) : entry;
+    FiringEntry healed = now.isPresent() ? FiringChange.heal(entry, now.getAsLong()) : entry;
+    if (!healed.equals(entry)) {
+      LOGGER.warn(
+          "Schedule resumes after its time was set back note={} decided={}",
+          noteId,
+          entry.getDecidedMillis());
+    }
+    return healed;
   }
 
   /**

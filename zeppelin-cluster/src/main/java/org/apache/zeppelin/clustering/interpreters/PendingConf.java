@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -88,16 +89,31 @@ public final class PendingConf {
   /**
    * Deletes the properties of a session that a user restarts.
    *
-   * @param last true to delete those of its group too
+   * @param last true to delete those of its group too, unless another session has set any
    */
   public void drop(String interpreterGroupId, String sessionId, boolean last) {
     String group = Keys.conf(interpreterGroupId);
     String session = session(interpreterGroupId, sessionId);
-    drop(group, conf -> conf.getKey().equals(session) || (last && conf.getKey().equals(group)));
+    List<Entry> all = entries(interpreterGroupId);
+    boolean alone =
+        last && all.stream().map(Entry::getKey).allMatch(Set.of(group, session)::contains);
+    drop(all, conf -> alone || conf.getKey().equals(session));
   }
 
-  private void drop(String prefix, Predicate<Entry> which) {
-    for (Entry conf : Blocking.await(metadata.list(prefix))) {
+  /** True if the group or one of its sessions has properties. */
+  public boolean has(String interpreterGroupId) {
+    return !entries(interpreterGroupId).isEmpty();
+  }
+
+  private List<Entry> entries(String interpreterGroupId) {
+    String group = Keys.conf(interpreterGroupId);
+    List<Entry> all = new ArrayList<>(Blocking.await(metadata.list(group)));
+    all.removeIf(conf -> !(conf.getKey() + "/").startsWith(group + "/"));
+    return all;
+  }
+
+  private void drop(List<Entry> entries, Predicate<Entry> which) {
+    for (Entry conf : entries) {
       if (which.test(conf)) {
         Blocking.await(metadata.commit(List.of(EntryCommands.remove(conf.getKey()))));
       }
@@ -106,7 +122,9 @@ public final class PendingConf {
 
   /** Deletes the properties that were set for all groups of the setting. */
   public void dropAllOf(String settingId) {
-    drop(Keys.CONF_PREFIX, conf -> conf.getValue().getConf().getSettingId().equals(settingId));
+    drop(
+        Blocking.await(metadata.list(Keys.CONF_PREFIX)),
+        conf -> conf.getValue().getConf().getSettingId().equals(settingId));
   }
 
   /**

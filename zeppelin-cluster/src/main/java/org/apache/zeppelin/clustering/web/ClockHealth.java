@@ -35,7 +35,8 @@ final class ClockHealth {
                     + name
                     + " is "
                     + Words.time(difference)
-                    + (ahead > 0 ? " ahead." : " behind."),
+                    + (ahead > 0 ? " ahead" : " behind")
+                    + (agreed ? "." : ", or that of another server is wrong."),
                 agreed
                     ? "Schedules follow the other servers. Code on "
                         + name

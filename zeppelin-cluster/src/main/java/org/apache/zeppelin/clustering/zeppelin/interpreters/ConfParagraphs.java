@@ -99,6 +99,11 @@ public final class ConfParagraphs {
       if (!cluster.conf().setForGroup(setting.getId(), group.getId(), diff)) {
         return Optional.of(new InterpreterResult(InterpreterResult.Code.ERROR, STARTED));
       }
+      // Keeps the properties of the group when only another session is restarted.
+      cluster
+          .conf()
+          .setForSession(
+              setting.getId(), group.getId(), remote.get().getSessionId(), PropertyDiffs.none());
     }
     return Optional.empty();
   }

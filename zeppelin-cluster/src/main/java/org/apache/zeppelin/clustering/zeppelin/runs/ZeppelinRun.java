@@ -317,7 +317,10 @@ final class ZeppelinRun implements LocalRun {
     }
     if (!configured) {
       configured = true;
-      paragraphIds.subList(0, paragraphIds.indexOf(paragraphId)).forEach(this::configureAgain);
+      Map<String, Boolean> lost = new HashMap<>();
+      paragraphIds
+          .subList(0, paragraphIds.indexOf(paragraphId))
+          .forEach(id -> configureAgain(id, lost));
     }
     unreached.remove(paragraphId);
     Paragraph executed = prepare(paragraph);
@@ -379,8 +382,12 @@ final class ZeppelinRun implements LocalRun {
         .findFirst();
   }
 
-  /** The properties of a process that has not started end with the server that has set them. */
-  private void configureAgain(String paragraphId) {
+  /**
+   * A server of release 0.1.0 takes with it the properties of a process that has not started.
+   *
+   * @param lost by group, whether it had no properties before the first of these calls
+   */
+  private void configureAgain(String paragraphId, Map<String, Boolean> lost) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null
         || !paragraph.isEnabled()
@@ -390,7 +397,7 @@ final class ZeppelinRun implements LocalRun {
     try {
       Interpreter interpreter = prepare(paragraph).getBindedInterpreter();
       if (interpreter instanceof ConfInterpreter
-          && !runs.hasProcess(interpreter.getInterpreterGroup().getId())) {
+          && lost.computeIfAbsent(interpreter.getInterpreterGroup().getId(), runs::lacksConf)) {
         interpreter.interpret(paragraph.getScriptText(), null);
       }
     } catch (InterpreterNotFoundException e) {

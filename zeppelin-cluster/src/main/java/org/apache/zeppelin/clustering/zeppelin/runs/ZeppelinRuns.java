@@ -715,8 +715,9 @@ public final class ZeppelinRuns implements LocalRuns {
     return "-isolated-" + noteId + "-" + isolation;
   }
 
-  boolean hasProcess(String group) {
-    return member.processes().processes().running(group).isPresent();
+  boolean lacksConf(String group) {
+    return member.processes().processes().running(group).isEmpty()
+        && !member.processes().conf().has(group);
   }
 
   SendMarks newMarks() {

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assume.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Tests the links to Spark's jobs. Needs {@code SPARK_HOME} and a release with {@code %spark}. */
+public class SparkLinksIT {
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  @Test
+  public void linksGoOnAfterADrainAndACrashOfTheManager() throws Exception {
+    assumeTrue(System.getenv("SPARK_HOME") != null);
+    assumeTrue(
+        Files.isDirectory(
+            Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
+    try (RealCluster cluster = RealCluster.up(folder.newFolder().toPath(), 3)) {
+      cluster.awaitOnline(3);
+      awaitLink(cluster, 1, "first");
+      int first = manager(cluster, 1);
+      cluster.script("drain", String.valueOf(first));
+      cluster.script("stop", String.valueOf(first));
+      awaitLink(cluster, first % 3 + 1, "drained");
+      cluster.script("start", String.valueOf(first));
+      cluster.awaitOnline(3);
+
+      int second = manager(cluster, first);
+      int other = second % 3 + 1;
+      cluster.script("kill", String.valueOf(second));
+      cluster.await("the takeover", () -> manager(cluster, other), next -> next != second);
+      awaitLink(cluster, other, "lost");
+    }
+  }
+
+  private static int manager(RealCluster cluster, int asked)
+      throws IOException, InterruptedException {
+    return cluster.numberOf(asked, cluster.process(asked, "spark").get("server").getAsString());
+  }
+
+  private static void awaitLink(RealCluster cluster, int server, String name) throws Exception {
+    String note = cluster.note(server, name, "%spark sc.range(0, 10).count");
+    String id = cluster.paragraphIds(server, note).get(0);
+    cluster.run(server, note, id).success();
+    cluster.await(
+        "the link",
+        () -> String.valueOf(cluster.paragraphOf(server, note, id).get("runtimeInfos")),
+        infos -> infos.contains("/jobs/job?id="));
+  }
+}
