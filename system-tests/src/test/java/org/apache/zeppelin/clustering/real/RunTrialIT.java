@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.Rule;
@@ -119,7 +120,7 @@ public class RunTrialIT {
       awaitRuns(cluster, before + 1 + random.nextInt(12));
       // The fault hits either long paragraphs with queues, or the starts and ends of short ones.
       if (random.nextBoolean()) {
-        cluster.closeGate(EffectCluster.ALL);
+        holdJobs(cluster);
       }
       System.out.println(
           Instant.now()
@@ -144,6 +145,21 @@ public class RunTrialIT {
     allowed = RUNS;
     awaitRuns(cluster, RUNS);
     return null;
+  }
+
+  /** Waits until each user can be in the middle of a job. Some may pause, or wait for a process. */
+  private static void holdJobs(EffectCluster cluster) throws Exception {
+    int known = cluster.effects().size();
+    cluster.closeGate(EffectCluster.ALL);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
+    cluster.ann.await(
+        "held jobs",
+        () ->
+            cluster.effects().stream()
+                .skip(known)
+                .filter(each -> each.kind.equals("start"))
+                .count(),
+        starts -> starts >= USERS || System.nanoTime() - end > 0);
   }
 
   private static int machineOfShell(EffectCluster cluster) throws IOException {

@@ -67,7 +67,9 @@ final class TrialUser {
     Random random = new Random(seeds.nextLong());
     List<Habit> habits = new ArrayList<>(List.of(Habit.values()));
     habits.addAll(List.of(Habit.QUEUE, Habit.QUEUE, Habit.EDIT, Habit.RUN_ALL));
-    Habit habit = habits.get(random.nextInt(habits.size()));
+    // Each habit has its turn first, so a short trial misses none.
+    int turn = batches.size() - 1;
+    Habit habit = habits.get(turn < Habit.values().length ? turn : random.nextInt(habits.size()));
     RunPage.Loss loss = random.nextInt(3) == 0 ? RunPage.Loss.ANSWERS : RunPage.Loss.REQUESTS;
     boolean connected = page == null || (habit != Habit.REPEAT && random.nextBoolean());
     play(habit, connected ? RunPage.Loss.NONE : loss, random);
