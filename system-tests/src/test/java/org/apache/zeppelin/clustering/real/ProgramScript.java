@@ -220,6 +220,12 @@ final class ProgramScript {
     Files.createFile(dir.resolve("end"));
     awaitText("/cluster/runs/" + late, "succeeded");
     command("runs --only failed");
+    String run = "/notebook/run/" + note + "/" + ann.paragraph(1, note, "%sample echo 6516");
+    ann.post(1, run, null);
+    ann.put(1, "/interpreter/setting/restart/sample", Map.of());
+    seen.add(
+        "result after a restart has a notice",
+        ann.post(1, run, null).toString().contains("afresh"));
   }
 
   private void awaitPost(String path, String outcome) throws Exception {
