@@ -116,7 +116,7 @@ public final class PageTurns {
 
     /** After an outage, all pages send at once. For a patch, the digest of its text is enough. */
     private boolean missesChanges() {
-      return seen.hasDigests() && paragraph != null
+      return (seen.hasDigests() && paragraph != null)
           ? seen.misses(paragraph.getTitle(), paragraph.settings.getParams())
           : seen.isLate() && !isPatch() && desk.ledger.isOvertaken(page);
     }

@@ -46,9 +46,9 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(7, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(9, ClusterSettings.read(configuration).metadata().format());
     set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(6, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(8, ClusterSettings.read(configuration).metadata().format());
   }
 
   @Test
