@@ -110,6 +110,9 @@ export class Seat {
   }
 
   async fillIn({kind, id, text}) {
+    /* Two paragraphs that are selected at one moment take the focus from each other for ever. */
+    await this.act({kind: 'leave'});
+    await this.ask('pause');
     await this.ask('select', id);
     await this.insist(...{title: ['click', 'title', id], rename: ['click', 'name']}[kind] ?? ['focus', 'form', id]);
     await this.insist('selectField');

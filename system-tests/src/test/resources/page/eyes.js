@@ -78,7 +78,6 @@
 
     /** As the mouse does before a click. The new interface then focuses the paragraph once more. */
     select(id) {
-      window.eyes.leave();
       boxes().find((box) => idOf(box) === id)?.focus();
       return window.eyes.pause().then(window.eyes.pause);
     },
