@@ -225,15 +225,14 @@ public class SilentMachineIT {
       new Started(1, markdown, "%md text").awaitEnd("FINISHED");
       new Started(1, restarted, get("restarted")).awaitNotice();
       cluster.put(1, "/interpreter/setting/restart/restarted", Map.of("noteId", restarted));
-      assertContains(
-          "it was restarted", new Started(1, restarted, set("restarted")).awaitEnd("FINISHED"));
+      assertAfresh("it was restarted", new Started(1, restarted, set("restarted")), "restarted");
       assertEquals(
           "all this is within the grace time",
           "RUNNING",
           running.await("status").get("status").getAsString());
 
       assertContains("did not answer for", running.awaitEnd("ERROR"));
-      assertContains("did not answer for", unsent.awaitEnd("FINISHED"));
+      assertAfresh("did not answer for", unsent, "needed");
     } finally {
       cluster.script("plug", "3");
     }
@@ -257,8 +256,14 @@ public class SilentMachineIT {
       cluster.script("boot", "3");
     }
     assertContains("has ended with its", running.awaitEnd("ERROR"));
+    assertAfresh("has ended with its", new Started(1, note, set("rebooted")), "rebooted");
+  }
+
+  /** Without a page, the reason for the new process waits for the note's next error. */
+  private static void assertAfresh(String reason, Started first, String setting) throws Exception {
+    assertEquals("", first.awaitEnd("FINISHED"));
     assertContains(
-        "has ended with its", new Started(1, note, set("rebooted")).awaitEnd("FINISHED"));
+        reason, new Started(1, first.note, "%" + setting + " unknown").awaitEnd("ERROR"));
   }
 
   @Test

@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 final class AbandonedRuns implements MetadataListener {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(AbandonedRuns.class);
-  private static final List<Long> LOOK_AFTER_MILLIS = List.of(1_000L, 15_000L);
+
+  /** A server that stops stays online while it closes its interpreters, by default up to 40 s. */
+  private static final List<Long> LOOK_AFTER_MILLIS = List.of(1_000L, 15_000L, 60_000L);
 
   private final NoteOwners owners;
   private final LocalNotes notes;
