@@ -427,8 +427,8 @@ public final class ParagraphJob {
     if (status == Job.Status.ABORT && !begun.get() && !stoppedByUser) {
       shown.setResult(error(record.isContinued() ? LOST + " with its process. " + DOUBT : DROPPED));
     }
-    if (isLost()) {
-      // The pages show the job of the next owner.
+    if (isLost() && !record.isSent()) {
+      // Pages must not show this refusal: the next owner executes the job.
       shown.setListener(null);
     }
     list.end(record);
