@@ -134,7 +134,9 @@ public final class ZeppelinNotes implements LocalNotes {
     forget(noteId);
     try {
       Note note = read(noteId);
-      return !Recovery.isUnfinished(note) && !recovery.hasRun(note);
+      // Without a claim, the search index can drop this object during the request. Zeppelin would
+      // read the note again, without the copies of its users.
+      return !note.isPersonalizedMode() && !Recovery.isUnfinished(note) && !recovery.hasRun(note);
     } catch (IOException e) {
       LOGGER.debug("Note not read without a claim note={}", noteId, e);
       return false;
