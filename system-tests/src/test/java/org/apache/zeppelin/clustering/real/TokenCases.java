@@ -66,6 +66,9 @@ public class TokenCases {
       String url = cluster.url(server);
       String result = token.send("POST", url, "/notebook/run/" + note + "/" + paragraph, "").body();
       assertTrue(result, result.contains("SUCCESS") && result.contains("meow"));
+      expect(200, token.send("POST", url, "/notebook/job/" + note + "?blocking=true", ""));
+      assertEquals(
+          "FINISHED", ann.paragraphOf(server, note, paragraph).get("status").getAsString());
       expect(403, token.send("DELETE", url, "/notebook/" + note, ""));
       assertEquals(403, token.status(url, "/notebook/" + hidden));
       assertEquals(403, token.status(url, "/cluster/servers"));

@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
-import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.notebook.Note;
@@ -52,7 +51,7 @@ final class MemberJobs implements JobServer {
 
   @Override
   public boolean mayRun(String noteId, AuthenticationInfo user) {
-    return member.get().noteRuns().mayRun(noteId, NoteRights.names(user));
+    return member.get().noteRuns().mayRun(noteId, user);
   }
 
   @Override

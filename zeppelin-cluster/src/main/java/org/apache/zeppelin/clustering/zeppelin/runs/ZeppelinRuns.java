@@ -669,8 +669,12 @@ public final class ZeppelinRuns implements LocalRuns {
     return rights.allows(Right.RUN, noteId, names);
   }
 
-  boolean mayRun(String noteId, AuthenticationInfo user) {
-    return mayRun(noteId, NoteRights.names(user));
+  /** The REST calls of Zeppelin 0.10 give their user no roles, so those are looked up. */
+  public boolean mayRun(String noteId, AuthenticationInfo user) {
+    return mayRun(noteId, NoteRights.names(user))
+        || (user != null
+            && (user.getRoles() == null || user.getRoles().isEmpty())
+            && mayRun(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
   }
 
   public AuthenticationInfo withPresentRoles(String user) {
