@@ -82,6 +82,10 @@ public class AskedChangesIT {
         dir.resolve("module/2/zeppelin-cluster.jar"),
         StandardCopyOption.REPLACE_EXISTING);
     cluster.script("start", "2");
+    ann.await(
+        "the login on server 2",
+        () -> ann.call(2, "GET", "/cluster/servers", null).statusCode(),
+        status -> status == 200);
     ann.awaitOnline(2);
     access = access(cluster.url(1), "ann:spring");
   }

@@ -166,7 +166,8 @@ public class ClientSessionCases {
   @Test
   public void aSessionIsRemovedAfterItsProcessHasEnded() throws Exception {
     ZSession session = started();
-    session.execute("exit 0");
+    // Waiting for the result would race with the removal of its note.
+    session.submit("exit 0");
     String id = session.getSessionId();
     cluster.await(
         "no session " + id, () -> ask(ann, 1, "GET", id).statusCode(), status -> status == 404);
