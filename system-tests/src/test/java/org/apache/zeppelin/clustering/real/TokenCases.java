@@ -67,8 +67,7 @@ public class TokenCases {
       String result = token.send("POST", url, "/notebook/run/" + note + "/" + paragraph, "").body();
       assertTrue(result, result.contains("SUCCESS") && result.contains("meow"));
       expect(200, token.send("POST", url, "/notebook/job/" + note + "?blocking=true", ""));
-      assertEquals(
-          "FINISHED", ann.paragraphOf(server, note, paragraph).get("status").getAsString());
+      assertEquals("FINISHED", ann.paragraphOf(1, note, paragraph).get("status").getAsString());
       expect(403, token.send("DELETE", url, "/notebook/" + note, ""));
       assertEquals(403, token.status(url, "/notebook/" + hidden));
       assertEquals(403, token.status(url, "/cluster/servers"));
