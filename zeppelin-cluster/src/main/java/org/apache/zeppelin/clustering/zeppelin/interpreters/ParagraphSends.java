@@ -45,6 +45,10 @@ public final class ParagraphSends {
           + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
 
   private static final String CANCELLED = "The run was cancelled before its process received it";
+  private static final String STILL_QUEUED =
+      "The paragraph was cancelled in the queue of an interpreter process that may still run it."
+          + " Restart the interpreter to prevent that, and check the paragraph's effects.";
+
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphSends.class);
   private static final int REMEMBERED_PROCESSES = 10_000;
 
@@ -99,14 +103,20 @@ public final class ParagraphSends {
     if (tracked.isEmpty() || current.job().isEmpty()) {
       return request.run(Optional.empty());
     }
-    JobRecord job = current.job().get();
-    Optional<String> id = job.idInProcess();
     boolean first = !tracked.get().sent;
     tracked.get().sent = true;
+    RemoteInterpreterResult answer = attempt(request, current.job().get(), first);
+    return hasNoResult(answer) && isCancelled() ? request.error(STILL_QUEUED) : answer;
+  }
+
+  private RemoteInterpreterResult attempt(Request request, JobRecord job, boolean first)
+      throws TException {
+    RemoteInterpreterContext context = request.context;
+    Optional<String> id = job.idInProcess();
     if (first && !job.isContinued()) {
       // The connection may have waited for a silent machine.
-      requireStillWanted();
-      if (!job.send()) {
+      requirePermission();
+      if (isCancelled() || !job.send()) {
         throw new InterpreterRPCException(CANCELLED);
       }
       RemoteInterpreterResult answer = request.run(id);
@@ -122,7 +132,15 @@ public final class ParagraphSends {
     }
     RemoteInterpreterResult answer = request.result(id);
     if (isUnknown(answer) && id.isPresent()) {
-      requireStillWanted();
+      requirePermission();
+      if (isCancelled()) {
+        // An earlier request can still be on its way.
+        answer = request.result(id.map(ReceivedParagraphs.LAST_CALL::concat));
+        if (isUnknown(answer)) {
+          throw new InterpreterRPCException(CANCELLED);
+        }
+        return answer;
+      }
       LOGGER.info(
           "Send paragraph again paragraph={} note={}",
           context.getParagraphId(),
@@ -163,7 +181,7 @@ public final class ParagraphSends {
   }
 
   /** Zeppelin makes no further attempt after this exception. */
-  private void requireStillWanted() throws InterpreterRPCException {
+  private void requirePermission() throws InterpreterRPCException {
     try {
       permission.require();
     } catch (InterpreterException e) {
@@ -172,9 +190,15 @@ public final class ParagraphSends {
       refusal.initCause(e);
       throw refusal;
     }
-    if (current.cancelled() || current.job().orElseThrow().isCancelled()) {
-      throw new InterpreterRPCException(CANCELLED);
-    }
+  }
+
+  private boolean isCancelled() {
+    return current.cancelled() || current.job().orElseThrow().isCancelled();
+  }
+
+  private static boolean hasNoResult(RemoteInterpreterResult answer) {
+    return InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
+        && answer.getMsgSize() == 0;
   }
 
   /** Zeppelin takes this status from the process. */
@@ -260,8 +284,7 @@ public final class ParagraphSends {
      */
     private RemoteInterpreterResult finalAnswer(RemoteInterpreterResult answer, Optional<String> id)
         throws TException {
-      if (!InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
-          || answer.getMsgSize() > 0) {
+      if (!hasNoResult(answer)) {
         return answer;
       }
       LOGGER.info(

@@ -48,6 +48,12 @@ public final class ParagraphJob {
   private static final String DROPPED =
       "The paragraph was not run: its interpreter was stopped while it waited. Run it again.";
 
+  private static final String TOO_LATE =
+      "The paragraph had begun before its cancel arrived. Check its effects.";
+
+  /** Limited, because a process can forget the status of a job if a clone has the same id. */
+  private static final int ARRIVAL_CHECKS = 20;
+
   private final Jobs jobs;
   private final JobServer server;
   private final JobList list;
@@ -71,6 +77,7 @@ public final class ParagraphJob {
   private volatile StartedParagraph started;
   private volatile boolean wasRunning;
   private volatile boolean stoppedByUser;
+  private volatile boolean stoppedWhilePending;
   private volatile boolean returned;
   private volatile boolean withdrawn;
   private volatile boolean left;
@@ -348,6 +355,12 @@ public final class ParagraphJob {
     if (record.isCancelled()) {
       JobQueue.setAborted(shown, true);
     }
+    if (stoppedWhilePending
+        && record.isSent()
+        && result != null
+        && result.code() == InterpreterResult.Code.SUCCESS) {
+      result.add(InterpreterResult.Type.TEXT, TOO_LATE);
+    }
     return result;
   }
 
@@ -378,6 +391,7 @@ public final class ParagraphJob {
   /** Call this after the cancel of the record. */
   void stoppedByUser() {
     stoppedByUser = true;
+    stoppedWhilePending = !wasRunning && shown.getStatus().isPending();
     if (list.withdraw(record)) {
       withdrawn = true;
       ends(Job.Status.ABORT).run();
@@ -396,7 +410,10 @@ public final class ParagraphJob {
   /** Called before Zeppelin aborts the paragraph. Returns true if it must not. */
   boolean aborts() {
     if (list.cancel(record)) {
-      return false;
+      if (stoppedWhilePending) {
+        awaitArrival();
+      }
+      return ending.get();
     }
     if (!record.isContinued()) {
       // The process does not have the job, and would cancel another one instead.
@@ -404,6 +421,20 @@ public final class ParagraphJob {
     }
     // In its turn, the job asks the process whether there is something to cancel.
     return record.isContinued();
+  }
+
+  /** A cancel has its own connection. If it overtook the job, it would stop another one instead. */
+  private void awaitArrival() {
+    Interpreter target = shown.getInterpreter();
+    for (int i = 0;
+        i < ARRIVAL_CHECKS && target instanceof RemoteInterpreter && !ending.get();
+        i++) {
+      Job.Status status = Job.Status.valueOf(((RemoteInterpreter) target).getStatus(shown.getId()));
+      if (status.isPending() || status.isRunning()) {
+        return;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS));
+    }
   }
 
   private void end(Job.Status status) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BinaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -19,6 +20,7 @@ import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.helium.ApplicationException;
 import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.resource.ResourceSet;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.JobListener;
@@ -57,6 +59,9 @@ public final class ReceivedParagraphs extends Application {
 
   /** The error for the id of a run that has arrived before. */
   public static final String REPEATED = "The process has received this run before";
+
+  /** Before the id in a request for a result: refuse this run if it has not arrived yet. */
+  public static final String LAST_CALL = "last call for ";
 
   private static final int REMEMBERED_SENDERS = 10_000;
 
@@ -99,10 +104,15 @@ public final class ReceivedParagraphs extends Application {
 
   /**
    * Zeppelin cancels a queued job only by its status, and the scheduler would still execute it.
-   * This replaces Zeppelin's listener, on whose monitor the calls wait for the job.
+   * This replaces Zeppelin's listener, on whose monitor the calls wait for the job. A result with a
+   * message tells the server that the job will never run.
    */
-  @SuppressWarnings("rawtypes") // The interface is generic only in some releases.
+  @SuppressWarnings({"rawtypes", "unchecked"}) // The interface is generic only in some releases.
   private static final class StaysAborted implements JobListener {
+    private static final String DROPPED = "The job was cancelled before it began";
+
+    private boolean begun;
+
     @Override
     public void onProgressUpdate(Job job, int progress) {
       // Servers ask for the progress.
@@ -110,10 +120,17 @@ public final class ReceivedParagraphs extends Application {
 
     @Override
     public synchronized void onStatusChange(Job job, Job.Status before, Job.Status after) {
-      if (after == Job.Status.ABORT) {
-        JobQueue.setAborted(job, true);
-      }
       notifyAll();
+      if (after == Job.Status.RUNNING && job.isAborted()) {
+        // The cancel has come just after the scheduler's check.
+        job.setStatusWithoutNotification(Job.Status.ABORT);
+        throw new CancellationException(DROPPED);
+      }
+      begun |= after == Job.Status.RUNNING;
+      if (after == Job.Status.ABORT && !begun) {
+        JobQueue.setAborted(job, true);
+        job.setResult(new InterpreterResult(InterpreterResult.Code.KEEP_PREVIOUS_RESULT, DROPPED));
+      }
     }
   }
 
@@ -146,6 +163,9 @@ public final class ReceivedParagraphs extends Application {
         receive(arguments[1]);
       } else if (method.getName().equals("remove")) {
         kept.remove(arguments[0]);
+      } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(LAST_CALL)) {
+        String run = ((String) arguments[0]).substring(LAST_CALL.length());
+        return accept(run) || !byRun.containsKey(run) ? null : byRun.get(run).get();
       } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
         return byRun.get(arguments[0]).get();
       }
@@ -160,8 +180,8 @@ public final class ReceivedParagraphs extends Application {
       InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
       String mark = context.getLocalProperties().remove(PROPERTY);
       String run = context.getLocalProperties().remove(RUN_ID);
-      if (run != null) {
-        acceptOnce(run);
+      if (run != null && !accept(run)) {
+        throw new IllegalStateException(REPEATED);
       }
       if (mark != null) {
         recordMark(mark, job);
@@ -176,14 +196,14 @@ public final class ReceivedParagraphs extends Application {
       }
     }
 
-    private void acceptOnce(String run) {
+    /** True once for each run. */
+    private boolean accept(String run) {
       String[] parts = run.split(" ", 2);
       BitSet numbers = accepted.computeIfAbsent(parts[0], any -> new BitSet());
       int number = Integer.parseInt(parts[1]);
-      if (numbers.get(number)) {
-        throw new IllegalStateException(REPEATED);
-      }
+      boolean first = !numbers.get(number);
       numbers.set(number);
+      return first;
     }
 
     private void recordMark(String mark, Object job) {

@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,7 +33,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Scanner;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
@@ -404,6 +407,9 @@ public class FormerProcessesTest {
 
     @Override
     public InterpreterResult interpret(String text, InterpreterContext context) {
+      if (text.equals("wait")) {
+        new Scanner(System.in, StandardCharsets.UTF_8).nextLine();
+      }
       return new InterpreterResult(
           InterpreterResult.Code.SUCCESS, ++runs + " " + context.getLocalProperties());
     }
@@ -562,7 +568,55 @@ public class FormerProcessesTest {
           .require();
       assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
       assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
+
+      when(client.paragraph.isAborted()).thenReturn(false, true, false);
+      assertThrows(
+          InterpreterRPCException.class, () -> client.run(current, sends, Fate.THREE_LATE));
+      for (int i = 0; i < 4; i++) {
+        assertEquals("it has arrived after its cancel", ++runs + " {}", client.run(current, sends));
+      }
     }
+  }
+
+  @Test
+  public void aJobThatIsCancelledInTheQueueOfItsProcessDoesNotRunOrSaysSo() throws Exception {
+    int port = FreePorts.one();
+    Process process = interpreter(port);
+    CurrentParagraph current = new CurrentParagraph(noteId -> null);
+    String type = Counting.class.getName();
+    try (TSocket first = new TSocket(HOST, port);
+        TSocket second = new TSocket(HOST, port);
+        TSocket third = new TSocket(HOST, port)) {
+      Unreliable ahead = new Unreliable(first);
+      Unreliable client = new Unreliable(second);
+      Unreliable user = new Unreliable(third);
+      int runs = 0;
+      for (boolean ids : List.of(true, false)) {
+        ParagraphSends sends =
+            new ParagraphSends(current, to -> ids && former.refusesRepeats(to), () -> {});
+        ahead.send_interpret("session", type, "wait", context("ahead"));
+        Await.until(
+            "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
+        FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
+        new Thread(answer).start();
+        Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
+        when(client.paragraph.isAborted()).thenReturn(true);
+        user.cancel("session", type, context("p"));
+        assertEquals(answer.get(), !ids, answer.get().contains("may still run"));
+
+        when(client.paragraph.isAborted()).thenReturn(false);
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+        ahead.recv_interpret();
+        runs += ids ? 2 : 3;
+        assertEquals(runs + " {}", client.run(current, sends));
+      }
+    }
+  }
+
+  private static RemoteInterpreterContext context(String paragraphId) {
+    return new RemoteInterpreterContext(
+        "note", "note", paragraphId, "", "", "", "{}", "{}", "{}", "{}", Map.of());
   }
 
   @Test

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
@@ -51,7 +52,7 @@ import org.junit.Test;
 public class JobsTest {
 
   private final JobServer server = mock(JobServer.class);
-  private final Interpreter interpreter = mock(Interpreter.class, RETURNS_DEEP_STUBS);
+  private final RemoteInterpreter interpreter = mock(RemoteInterpreter.class, RETURNS_DEEP_STUBS);
   private final InterpreterFactory factory = mock(InterpreterFactory.class);
   private final BlockingQueue<Paragraph> queue = new LinkedBlockingQueue<>();
   private final List<String> executed = new ArrayList<>();
@@ -252,6 +253,37 @@ public class JobsTest {
     assertEquals(
         InterpreterResult.Code.SUCCESS,
         hung.returned(new InterpreterResult(InterpreterResult.Code.ERROR)).code());
+  }
+
+  /** Returns a job that a user has cancelled on its way to the process. */
+  private ParagraphJob cancelledOnItsWay() {
+    start("ann", "p", "code", null);
+    ParagraphJob job = jobs.begin(queue.remove()).orElseThrow();
+    job.record().send();
+    jobs.cancel(job.shown());
+    return job;
+  }
+
+  @Test
+  public void aCancelDoesNotOvertakeItsJob() {
+    when(interpreter.getStatus("p")).thenReturn("UNKNOWN", "ABORT", "PENDING");
+    assertFalse(jobs.aborts(cancelledOnItsWay().shown()));
+    verify(interpreter, times(3)).getStatus("p");
+  }
+
+  @Test
+  public void aCancelThatComesTooLateSaysSoAndHitsNoOtherJob() {
+    Paragraph shown = cancelledOnItsWay().shown();
+    InterpreterResult result = new InterpreterResult(InterpreterResult.Code.SUCCESS);
+    when(interpreter.getStatus("p"))
+        .then(
+            call -> {
+              jobs.returned(result);
+              jobs.completes(shown, Job.Status.ABORT).run();
+              return "UNKNOWN";
+            });
+    assertTrue(jobs.aborts(shown));
+    assertTrue(result.toString(), result.toString().contains("had begun"));
   }
 
   @Test
