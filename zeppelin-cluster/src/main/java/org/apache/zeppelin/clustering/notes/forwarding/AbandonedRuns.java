@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Continues runs in notes whose owner was lost, when no user opens these notes. One server becomes
  * the owner and recovers the runs. The first check is 1 s after the loss, when a server that needs
- * the note has already claimed it. The second check is after 15 s, in case the chosen server is
- * lost too.
+ * the note has already claimed it. Further checks follow, in case the chosen server is lost too.
  */
 final class AbandonedRuns implements MetadataListener {
 
