@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
@@ -23,7 +24,16 @@ public class SparkLinksIT {
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     try (RealCluster cluster = RealCluster.up(folder.newFolder().toPath(), 3)) {
       cluster.awaitOnline(3);
+      cluster.changeSetting(
+          1,
+          "spark",
+          spark -> {
+            ZeppelinClient.setProperty(spark, "SPARK_HOME", System.getenv("SPARK_HOME"));
+            ZeppelinClient.setProperty(spark, "zeppelin.spark.useHiveContext", "false");
+            ZeppelinClient.setProperty(spark, "spark.ui.enabled", "true");
+          });
       awaitLink(cluster, 1, "first");
+      long pid = cluster.process(1, "spark").get("pid").getAsLong();
       int first = manager(cluster, 1);
       cluster.script("drain", String.valueOf(first));
       cluster.script("stop", String.valueOf(first));
@@ -36,6 +46,10 @@ public class SparkLinksIT {
       cluster.script("kill", String.valueOf(second));
       cluster.await("the takeover", () -> manager(cluster, other), next -> next != second);
       awaitLink(cluster, other, "lost");
+      assertEquals(
+          "a new process has links anyway",
+          pid,
+          cluster.process(other, "spark").get("pid").getAsLong());
     }
   }
 

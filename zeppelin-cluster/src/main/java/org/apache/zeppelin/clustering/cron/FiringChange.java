@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 
 /** Creates the changes that a firing makes to the metadata. Pure functions. */
-final class FiringChange {
+public final class FiringChange {
 
   /**
    * A firing is dropped if it is at least this much older than another one, like a misfire in
@@ -64,6 +64,19 @@ final class FiringChange {
     return entry.getLateMillis() > nowMillis
         ? new FiringEntry(entry).setLateMillis(nowMillis - LATE_MILLIS)
         : entry;
+  }
+
+  /**
+   * True if the time was set back after it had passed this firing.
+   *
+   * @param entry from just before the firing was taken, or later
+   */
+  public static boolean passesAgain(FiringEntry entry, long time) {
+    long late = entry.getLateMillis();
+    // Only a healed entry names a firing this far ahead.
+    return entry.getDecidedMillis().stream()
+            .anyMatch(t -> t - LATE_MILLIS >= time && t - LATE_MILLIS > late)
+        || (entry.getRunMillis() != time && time <= late);
   }
 
   private static FiringEntry decide(Optional<FiringEntry> before, long time) {

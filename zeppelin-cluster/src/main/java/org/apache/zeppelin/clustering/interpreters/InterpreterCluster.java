@@ -383,6 +383,11 @@ public final class InterpreterCluster implements AutoCloseable {
     return supervisor.isStopping(interpreterGroupId);
   }
 
+  /** Records that the group's process ends by itself, if this server manages it. */
+  public void exits(String interpreterGroupId) {
+    supervisor.exits(interpreterGroupId);
+  }
+
   /** The processes that this server manages. */
   public Supervisor own() {
     return supervisor;

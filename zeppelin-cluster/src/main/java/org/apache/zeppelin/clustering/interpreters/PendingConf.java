@@ -40,9 +40,9 @@ public final class PendingConf {
     return current(Blocking.await(metadata.get(Keys.conf(interpreterGroupId))));
   }
 
-  /** Properties for the session, as of the last log entry that this server has applied. */
+  /** Properties for the session; empty if the setting was changed after them. */
   public Optional<PropertyDiff> ofSession(String interpreterGroupId, String sessionId) {
-    return current(metadata.local().get(session(interpreterGroupId, sessionId)));
+    return current(Blocking.await(metadata.get(session(interpreterGroupId, sessionId))));
   }
 
   private Optional<PropertyDiff> current(Optional<Entry> conf) {

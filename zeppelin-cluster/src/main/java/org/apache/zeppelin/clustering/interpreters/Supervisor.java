@@ -392,6 +392,11 @@ public final class Supervisor {
     ask(ref, ProcessLife::settled).whenComplete((phase, failure) -> action.run());
   }
 
+  void exits(String group) {
+    refs(life -> life.ref().getInterpreterGroupId().equals(group))
+        .forEach(ref -> tell(ref, ProcessLife::exits));
+  }
+
   /** Deletes the entry of any manager, after proof that its process has ended. */
   void deleteEnded(Entry entry) {
     effects.delete(

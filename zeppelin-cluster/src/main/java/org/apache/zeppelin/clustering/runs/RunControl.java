@@ -18,7 +18,7 @@ public interface RunControl {
    */
   void sends(String started, boolean first, RunningProcess process, String mark) throws IOException;
 
-  /** Sets {@link Run#warning}, unless the run has one. The next commit includes it. */
+  /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   void warn(String text);
 
   /** The log index of the last change of the run by this server. */

@@ -388,8 +388,10 @@ final class RunDriver implements RunControl {
 
   @Override
   public synchronized void warn(String text) {
-    if (state.run.warning().isEmpty()) {
-      state.run = state.run.toBuilder().warning(text).build();
+    String before = state.run.warning();
+    if (!before.contains(text)) {
+      state.run =
+          state.run.toBuilder().warning(before.isEmpty() ? text : before + ". " + text).build();
     }
   }
 

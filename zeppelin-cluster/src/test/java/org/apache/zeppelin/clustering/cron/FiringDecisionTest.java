@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.cron;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 
 import java.util.List;
 import java.util.Optional;
@@ -86,5 +87,19 @@ public class FiringDecisionTest {
     assertEquals(List.of(20L, 30L), skipped.getDecidedMillis());
     assertEquals(20, skipped.getRunMillis());
     assertEquals(FiringDecision.TAKE_OVER, of(skipped, 20, false, true, false));
+  }
+
+  @Test
+  public void onlyTimesBeforeTheLastEarlyFiringPassAgain() {
+    long minute = FiringChange.LATE_MILLIS;
+    FiringEntry entry = FiringChange.skip(Optional.empty(), 5 * minute);
+    for (long at : List.of(2L, 3L, 4L, 6L, 7L)) {
+      long time = at * minute;
+      assertEquals(at < 5, FiringChange.passesAgain(entry, time));
+      entry = FiringChange.take(Optional.of(FiringChange.heal(entry, time)), time, "a", "s");
+      assertEquals(at < 5, FiringChange.passesAgain(entry, time));
+    }
+    FiringEntry waited = FiringChange.skip(Optional.of(entry), 20 * minute);
+    assertFalse(FiringChange.passesAgain(waited, 7 * minute));
   }
 }

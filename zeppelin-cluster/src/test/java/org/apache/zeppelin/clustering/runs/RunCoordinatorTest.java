@@ -228,7 +228,7 @@ public class RunCoordinatorTest {
         new Paragraphs(2) {
           @Override
           public Step execute(String id, RunControl control) {
-            control.warn("away");
+            List.of("away", "again", "away").forEach(control::warn);
             Step step = super.execute(id, control);
             lost = true;
             return step;
@@ -237,8 +237,8 @@ public class RunCoordinatorTest {
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
     NODES.get(0).metadata.latest();
     Run stored = servers.get(0).history(note).get(0);
-    assertEquals("away", stored.warning());
-    assertEquals("away", RunJson.of(stored, false).get("warning").getAsString());
+    assertEquals("away. again", stored.warning());
+    assertEquals("away. again", RunJson.of(stored, false).get("warning").getAsString());
     assertFalse(RunJson.of(run(new Paragraphs(1)).orElseThrow(), false).has("warning"));
   }
 

@@ -105,6 +105,7 @@ public final class ProcessLife<P> {
   private Consumer<ProcessEntry> address;
 
   private boolean hasPid;
+  private boolean exiting;
   private boolean exited;
   private boolean answers = true;
   private long silentSinceMillis;
@@ -348,6 +349,11 @@ public final class ProcessLife<P> {
     workDue = true;
   }
 
+  /** The process has reported that it ends, as after SIGTERM. Zeppelin then closes its group. */
+  public void exits() {
+    exiting = true;
+  }
+
   /** The result of a check whether the process lives, or its exit. */
   public void probed(Outcome outcome) {
     if (outcome == Outcome.REFUSED) {
@@ -520,7 +526,10 @@ public final class ProcessLife<P> {
       return false;
     }
     cause = why;
-    reason = why.reason(detail);
+    reason =
+        exiting && why == StopCause.RESTART
+            ? StopCause.EXITED.reason(machine())
+            : why.reason(detail);
     enter(Phase.STOPPING);
     return true;
   }

@@ -22,6 +22,7 @@ import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.cron.ExposedSchedules;
+import org.apache.zeppelin.clustering.cron.FiringChange;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -48,6 +49,8 @@ import org.slf4j.LoggerFactory;
 final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinCron.class);
+  private static final String SET_BACK =
+      "The clocks were set back, so the note may have run for this scheduled time before";
   private static final String TRASH = "/~Trash";
   private static final String NOT_ALLOWED =
       "the settings of this server do not let the note run on a schedule"
@@ -172,6 +175,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     if (!notes.getNotesInfo().containsKey(noteId)) {
       return;
     }
+    boolean again = passesAgain(noteId, scheduledMillis);
+    if (again && hasStarted(noteId, scheduledMillis)) {
+      LOGGER.info("Firing is in the history already note={} scheduled={}", noteId, scheduledMillis);
+      return;
+    }
     try {
       if (!present(noteId) || !zeppelin.withNote(notes, noteId, false, this::isScheduled)) {
         LOGGER.info("Firing cancelled note={} scheduled={}", noteId, scheduledMillis);
@@ -192,9 +200,18 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       LOGGER.debug("Scheduled note not checked note={}", noteId, e);
     }
     long begin = System.nanoTime();
-    String result = runs.runScheduled(noteId, scheduledMillis);
+    String result = runs.runScheduled(noteId, scheduledMillis, again ? SET_BACK : "");
     LOGGER.info("Scheduled note has run note={} result={}", noteId, result);
     measure(noteId, result, System.nanoTime() - begin);
+  }
+
+  private boolean passesAgain(String noteId, long scheduledMillis) {
+    return services
+        .metadata()
+        .local()
+        .get(Keys.firing(noteId))
+        .filter(entry -> FiringChange.passesAgain(entry.getValue().getFiring(), scheduledMillis))
+        .isPresent();
   }
 
   private boolean isScheduled(Note note) {

@@ -258,6 +258,9 @@ public final class EventGateway {
       // No group uses the process. Zeppelin would cancel runs that wait for the next one.
       return new Object[] {null};
     }
+    if (method.equals(UNREGISTER)) {
+      cluster.exits((String) arguments[0]);
+    }
     if (output.handle(
         arguments[0], relayed.get() == null ? HERE : EventRelay.serverOf(relayed.get()))) {
       return new Object[] {null};

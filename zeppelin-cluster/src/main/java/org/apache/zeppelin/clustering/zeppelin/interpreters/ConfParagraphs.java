@@ -65,10 +65,8 @@ public final class ConfParagraphs {
       if (process.isPresent() && cluster.processes().hasSession(process.get(), session)) {
         remote.get().open();
       } else {
-        cluster
-            .conf()
-            .ofSession(group.getId(), session)
-            .ifPresent(d -> add(d).accept(session(group, conf)));
+        Map<String, String> stored = ofSession(group, session);
+        session(group, conf).forEach(each -> add(toReach(stored, each.getProperties()), each));
       }
     }
   }
@@ -130,6 +128,31 @@ public final class ConfParagraphs {
         diff.addToRemoved(name);
       }
     }
+    return diff;
+  }
+
+  /**
+   * For {@code %livy.conf}: replaces the properties by those that are stored for the session. This
+   * server and the process can have others, from before a restart or of another session. Blocks.
+   */
+  void restoreSession(ManagedInterpreterGroup group, String sessionId, Properties properties) {
+    if (group.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(SessionConfInterpreter.class::isInstance)) {
+      PropertyDiffs.apply(toReach(ofSession(group, sessionId), properties), properties);
+    }
+  }
+
+  private Map<String, String> ofSession(ManagedInterpreterGroup group, String sessionId) {
+    Map<String, String> all =
+        InterpreterProcessProvider.strings(group.getInterpreterSetting().getJavaProperties());
+    cluster.conf().ofSession(group.getId(), sessionId).ifPresent(d -> PropertyDiffs.apply(d, all));
+    return all;
+  }
+
+  private static PropertyDiff toReach(Map<String, String> wanted, Properties present) {
+    PropertyDiff diff = PropertyDiffs.between(InterpreterProcessProvider.strings(present), wanted);
+    diff.getRemoved().removeAll(PropertyDiffs.OF_RUN);
     return diff;
   }
 

@@ -228,6 +228,8 @@ public final class InterpreterProcessProvider {
    */
   public boolean createInterpreter(
       RemoteInterpreter interpreter, String sessionId, Properties properties) throws IOException {
+    // Before a start of the process, and again after the process has added its own properties.
+    conf.restoreSession(interpreter.getInterpreterGroup(), sessionId, properties);
     RemoteInterpreterProcess process = interpreter.getOrCreateInterpreterProcess();
     Optional<AttachedProcesses.Place> place =
         inPlace.get(interpreter.getInterpreterGroup().getId());
@@ -235,10 +237,7 @@ public final class InterpreterProcessProvider {
     if (place.isEmpty() || place.get().zeppelins() != process) {
       return false;
     }
-    cluster
-        .conf()
-        .ofSession(place.get().process().interpreterGroupId(), sessionId)
-        .ifPresent(diff -> PropertyDiffs.apply(diff, properties));
+    conf.restoreSession(interpreter.getInterpreterGroup(), sessionId, properties);
     InterpreterParam param =
         new InterpreterParam(
             place.get().process().ref(),

@@ -66,6 +66,10 @@ final class ZeppelinRun implements LocalRun {
       "The server that ran this note was lost, and the result of this paragraph could be that of"
           + " another user. Check its effects, then run the note again.";
 
+  private static final String CONF_AGAIN =
+      "The %conf paragraphs were applied again on another server, with their text at that time."
+          + " If they were edited during the run, check its results";
+
   private static final long CHECK_MILLIS = 100;
 
   /** While the status of a paragraph is about to change. */
@@ -320,7 +324,7 @@ final class ZeppelinRun implements LocalRun {
       Map<String, Boolean> lost = new HashMap<>();
       paragraphIds
           .subList(0, paragraphIds.indexOf(paragraphId))
-          .forEach(id -> configureAgain(id, lost));
+          .forEach(id -> configureAgain(id, lost, control));
     }
     unreached.remove(paragraphId);
     Paragraph executed = prepare(paragraph);
@@ -383,11 +387,12 @@ final class ZeppelinRun implements LocalRun {
   }
 
   /**
-   * A server of release 0.1.0 takes with it the properties of a process that has not started.
+   * A server of release 0.1.0 takes with it the properties of a process that has not started. It
+   * has not recorded the text that it ran either, so users must learn that the text may differ.
    *
    * @param lost by group, whether it had no properties before the first of these calls
    */
-  private void configureAgain(String paragraphId, Map<String, Boolean> lost) {
+  private void configureAgain(String paragraphId, Map<String, Boolean> lost, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null
         || !paragraph.isEnabled()
@@ -398,6 +403,7 @@ final class ZeppelinRun implements LocalRun {
       Interpreter interpreter = prepare(paragraph).getBindedInterpreter();
       if (interpreter instanceof ConfInterpreter
           && lost.computeIfAbsent(interpreter.getInterpreterGroup().getId(), runs::lacksConf)) {
+        control.warn(CONF_AGAIN);
         interpreter.interpret(paragraph.getScriptText(), null);
       }
     } catch (InterpreterNotFoundException e) {

@@ -371,14 +371,15 @@ public final class ZeppelinRuns implements LocalRuns {
   /**
    * Runs a note for its schedule, until the run ends or leaves this server.
    *
+   * @param warning see {@link Run#warning}
    * @return the result for Zeppelin's metric of scheduled jobs
    */
-  public String runScheduled(String noteId, long dueMillis) {
+  public String runScheduled(String noteId, long dueMillis, String warning) {
     onScheduled.accept(noteId);
     try {
       Note note = note(noteId);
       AuthenticationInfo user = userOfSchedule(note);
-      Run started = scheduled(noteId, dueMillis).user(user.getUser()).build();
+      Run started = scheduled(noteId, dueMillis).user(user.getUser()).warning(warning).build();
       return coordinator
           .run(started, wholeNote(note, started, user, true, Map.of()))
           .map(ended -> ended.outcome() == Run.Outcome.SUCCEEDED ? "succeeded" : "failed")

@@ -165,6 +165,14 @@ public class ProcessLifeTest {
   }
 
   @Test
+  public void aProcessThatHasReportedItsEndWasNotRestarted() {
+    serve();
+    assertEquals("", after(ProcessLife::exits));
+    after(life -> life.stop(StopCause.RESTART, ""));
+    assertEquals("it exited or was killed; its log file is on host3", recorded);
+  }
+
+  @Test
   public void theReasonOfAKillWinsOverTheExit() {
     serve();
     ask(life -> life.stop(StopCause.LOST, "it used 3 GiB"));

@@ -4,9 +4,11 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -24,9 +26,11 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -124,5 +128,38 @@ public class ZeppelinCronTest {
               change.plusMillis(millis + 250)));
     }
     return missed;
+  }
+
+  @Test
+  public void aTimeThatPassesAgainRunsWithAWarningUnlessTheHistoryHasIt() throws Exception {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    MetadataView view = services.metadata().local();
+    Entry healed = new Entry().setValue(EntryValue.firing(new FiringEntry(0, List.of(900_000L))));
+    doReturn(Optional.of(healed)).when(view).get(Keys.firing("again"));
+    doReturn(Optional.empty()).when(view).read(any(), any());
+    NoteManager notes = mock(NoteManager.class);
+    when(notes.getNotesInfo()).thenReturn(Map.of("again", "/Sales"));
+    // For each firing, the note has a schedule, and is not busy.
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    doReturn(true, false, true, false, true, false)
+        .when(zeppelin)
+        .withNote(eq(notes), any(), eq(false), any());
+    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
+    when(runs.coordinator().hasStarted("again", 2)).thenReturn(true);
+    List<String> started = new ArrayList<>();
+    when(runs.runScheduled(any(), anyLong(), any()))
+        .then(
+            call -> {
+              started.add(
+                  call.getArgument(1) + " " + call.<String>getArgument(2).contains("set back"));
+              return "succeeded";
+            });
+    ZeppelinCron cron = new ZeppelinCron(zeppelin, services, notes, null, null, null, runs);
+    try {
+      List.of(1L, 2L, 960_000L).forEach(time -> cron.run("again", time));
+    } finally {
+      Metrics.globalRegistry.find("cronjob").timers().forEach(Metrics.globalRegistry::remove);
+    }
+    assertEquals(List.of("1 true", "960000 false"), started);
   }
 }

@@ -82,4 +82,34 @@ public class ConfParagraphsTest {
     verify(pending).setForSession("livy", "livy", "ann", FIVE);
     verify(pending, never()).setForGroup(any(), any(), any());
   }
+
+  @Test
+  public void aParagraphAfterARestartElsewhereDoesNotBuildOnEarlierValues() throws Exception {
+    paragraphs.begins(conf);
+    when(pending.ofSession("livy", "ann")).thenReturn(Optional.empty());
+    paragraphs.begins(conf);
+    assertEquals(Map.of(), conf.getProperties());
+  }
+
+  @Test
+  public void aSessionGetsOnlyItsSettingAndItsStoredValues() {
+    setting.getJavaProperties().setProperty("size", "1");
+    Properties properties = new Properties();
+    properties.putAll(Map.of("queue", "bob", ".noteId", "N"));
+    paragraphs.restoreSession(group, "ann", properties);
+    assertEquals(Map.of("size", "5", ".noteId", "N"), properties);
+
+    when(pending.ofSession("livy", "ann")).thenReturn(Optional.empty());
+    paragraphs.restoreSession(group, "ann", properties);
+    assertEquals(Map.of("size", "1", ".noteId", "N"), properties);
+  }
+
+  @Test
+  public void otherInterpretersKeepThePropertiesOfTheirProcess() {
+    when(group.values()).thenReturn(List.of(List.of(remote)));
+    Properties properties = new Properties();
+    properties.setProperty("size", "7");
+    paragraphs.restoreSession(group, "ann", properties);
+    assertEquals(Map.of("size", "7"), properties);
+  }
 }

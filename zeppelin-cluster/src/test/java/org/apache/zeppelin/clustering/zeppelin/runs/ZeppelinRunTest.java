@@ -8,11 +8,16 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
@@ -29,6 +34,7 @@ import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -193,5 +199,46 @@ public class ZeppelinRunTest {
     run.takeBackPage();
     assertEquals("former", shared.getText());
     assertEquals("former", shared.getUserParagraph("ann").getText());
+  }
+
+  @Test
+  public void confIsAppliedAgainOnlyIfItWasLostAndThenWithAWarning() throws Exception {
+    for (int losses : List.of(0, 1)) {
+      Note note = mock(Note.class);
+      Paragraph first = spy(new Paragraph("conf", note, null));
+      first.setText("%sh.conf target edited");
+      ConfInterpreter conf = mock(ConfInterpreter.class, RETURNS_DEEP_STUBS);
+      doReturn(conf).when(first).getBindedInterpreter();
+      Paragraph second = new Paragraph("p", note, null);
+      when(note.getParagraph("conf")).thenReturn(first);
+      when(note.getParagraph("p")).thenReturn(second);
+      ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+      doReturn(second).when(job).shown();
+      when(job.awaitEnd(anyLong())).thenReturn(true);
+      when(job.isWithdrawn()).thenReturn(true);
+      Jobs jobs = mock(Jobs.class);
+      when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
+      ZeppelinRuns runs = mock(ZeppelinRuns.class);
+      when(runs.jobs()).thenReturn(jobs);
+      when(runs.owns(any())).thenReturn(true);
+      when(runs.mayRun(any(), any(AuthenticationInfo.class))).thenReturn(true);
+      when(runs.lacksConf(any())).thenReturn(losses > 0);
+      ZeppelinRun run =
+          new ZeppelinRun(
+              runs,
+              note,
+              null,
+              new AuthenticationInfo("ann"),
+              new RunSetup(RunSetup.Mode.PAGE),
+              false);
+      List.of("conf", "p").forEach(run::add);
+      run.continues(null);
+      RunControl control = mock(RunControl.class);
+
+      run.execute("p", control);
+
+      verify(conf, times(losses)).interpret("target edited", null);
+      verify(control, times(losses)).warn(contains("%conf"));
+    }
   }
 }
