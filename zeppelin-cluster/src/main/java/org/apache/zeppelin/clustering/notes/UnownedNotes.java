@@ -1,26 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
 
 /**
  * Lets this server read notes that it does not own, and removes them from memory afterwards. Never
- * replaces the note of an owner. Any thread may call.
+ * replaces the note of an owner. A note stays while a request reads it: Zeppelin would load it
+ * again without the users of its paragraphs. Any thread may call.
  */
 public final class UnownedNotes {
 
-  /** So many notes stay in memory for the requests that have read them. */
+  /** So many notes stay in memory after the requests that have read them. */
   private static final int KEPT = 20;
 
   private final Metadata metadata;
   private final LocalNotes notes;
   private final NoteClaims claims;
   private final Queue<String> loaded = new ConcurrentLinkedQueue<>();
+  private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+
+  /** The requests that read one note. Guarded by the monitor of the note. */
+  private static final class Reading {
+    private int requests;
+
+    /** The note in memory is at least as new as this. */
+    private List<?> version = List.of();
+  }
 
   public UnownedNotes(Metadata metadata, LocalNotes notes, NoteClaims claims) {
     this.metadata = metadata;
@@ -42,32 +56,72 @@ public final class UnownedNotes {
   /**
    * Loads the present text of a note. Call this after a linearizable read of the metadata.
    *
-   * @return false if the request needs the owner of the note
+   * @return false if the request needs the owner of the note; otherwise, call {@link #endRead}
    */
   public boolean load(String noteId) {
-    notes.followed(metadata.local().index());
-    boolean read;
+    MetadataView view = metadata.local();
+    notes.followed(view.index());
+    List<?> version = version(view, noteId);
     synchronized (claims.monitor(noteId)) {
-      read =
-          isReadable(noteId)
-              && !claims.keeps(noteId)
-              && notes.listed(noteId)
-              && notes.readUnowned(noteId);
+      Reading reading = readings.getOrDefault(noteId, new Reading());
+      if (isReadable(noteId)
+          && !claims.keeps(noteId)
+          && notes.listed(noteId)
+          && (version.equals(reading.version) || notes.readUnowned(noteId))) {
+        reading.version = version;
+        reading.requests++;
+        readings.put(noteId, reading);
+        return true;
+      }
     }
+    forgetLater(noteId);
+    return false;
+  }
+
+  /** Changes when the note is saved, claimed or moved. */
+  private static List<?> version(MetadataView view, String noteId) {
+    return List.of(
+        view.version(Keys.CONTENT_PREFIX + noteId),
+        view.version(OpenedNotes.PREFIX + noteId),
+        view.notes().path(noteId));
+  }
+
+  /** True between {@link #load} and {@link #endRead}. Does not block. */
+  public boolean isBeingRead(String noteId) {
+    return readings.containsKey(noteId);
+  }
+
+  /** Call this once for each successful {@link #load}. */
+  public void endRead(String noteId) {
+    synchronized (claims.monitor(noteId)) {
+      readings.computeIfPresent(noteId, (id, reading) -> --reading.requests == 0 ? null : reading);
+    }
+    forgetLater(noteId);
+  }
+
+  private void forgetLater(String noteId) {
     loaded.remove(noteId);
     loaded.add(noteId);
     if (loaded.size() > KEPT) {
       Optional.ofNullable(loaded.poll()).ifPresent(this::forget);
     }
-    return read;
   }
 
-  /** Removes a note from memory, unless this server has claimed it. */
-  public void forget(String noteId) {
+  /**
+   * Removes a note from memory, unless this server has claimed it or a request reads it.
+   *
+   * @return false if an outdated note stays in memory
+   */
+  public boolean forget(String noteId) {
     synchronized (claims.monitor(noteId)) {
-      if (!claims.keeps(noteId)) {
-        notes.forget(noteId);
+      if (claims.keeps(noteId)) {
+        return true;
       }
+      if (isBeingRead(noteId)) {
+        return readings.get(noteId).version.equals(version(metadata.local(), noteId));
+      }
+      notes.forget(noteId);
+      return true;
     }
   }
 }

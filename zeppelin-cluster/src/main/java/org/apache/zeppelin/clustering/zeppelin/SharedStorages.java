@@ -189,7 +189,11 @@ final class SharedStorages implements ClusterStorages {
 
   @Override
   public void evict(Map<String, Note> inMemory) {
-    NoteEviction.evict(inMemory, this::isOwned, maxInMemory);
+    NoteEviction.evict(inMemory, noteId -> isOwned(noteId) || isBeingRead(noteId), maxInMemory);
+  }
+
+  private boolean isBeingRead(String noteId) {
+    return joined.present().isPresent() && openNotes().unowned().isBeingRead(noteId);
   }
 
   /** Before the join, this server owns no notes. */

@@ -17,7 +17,7 @@ public final class NoteEviction {
    * Removes the notes that were not used for the longest time.
    *
    * @param inMemory notes by id, least recently used first
-   * @param owned tests whether this server owns a note
+   * @param owned tests whether this server owns a note, or a request reads it
    * @param max limit for notes that this server does not own
    */
   public static <N> void evict(Map<String, N> inMemory, Predicate<String> owned, int max) {

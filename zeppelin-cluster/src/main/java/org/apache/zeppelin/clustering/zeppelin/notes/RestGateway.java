@@ -300,7 +300,14 @@ public final class RestGateway implements ClusterRest {
       throw new IOException("The note cannot be used now: " + e.getCause().getMessage(), e);
     }
     boolean loaded = notes.get().unowned().load(noteId);
-    if (!loaded) {
+    if (loaded) {
+      Runnable endRights = unownedRead.get();
+      unownedRead.set(
+          () -> {
+            endRights.run();
+            notes.get().unowned().endRead(noteId);
+          });
+    } else {
       endUnownedRead();
     }
     return loaded;

@@ -134,7 +134,7 @@ public final class ZeppelinNotes implements LocalNotes {
     forget(noteId);
     try {
       Note note = read(noteId);
-      // Without a claim, the search index can drop this object during the request. Zeppelin would
+      // A claim or a newer text can replace this object during the request. Zeppelin could then
       // read the note again, without the copies of its users.
       return !note.isPersonalizedMode() && !Recovery.isUnfinished(note) && !recovery.hasRun(note);
     } catch (IOException e) {
