@@ -207,8 +207,7 @@ public class RevocationCases {
   @Test
   public void searchDoesNotFindTheNoteRightAfterARevocation() throws Exception {
     permit(2, BOTH);
-    // The name of the note contains the number. Zeppelin indexes the text of a paragraph that was
-    // added through REST only after its first edit.
+    // The name of the note contains the number.
     String search = "/notebook/search?q=" + number;
     cluster.await("the search result", () -> found(search), found -> found.contains(note));
     for (int revoking = 2; revoking <= SERVERS; revoking++) {

@@ -111,6 +111,7 @@ final class NoteGateway implements ClusterNotes {
         };
     boolean written = saving.call(() -> actions().save(note, subject, postpones));
     member.saves().saveSucceeded(noteId);
+    member.search().saved(noteId);
     if (written) {
       recorded.run();
       jobsSaved.ifPresent(Runnable::run);

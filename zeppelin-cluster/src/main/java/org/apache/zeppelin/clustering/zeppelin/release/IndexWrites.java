@@ -45,10 +45,12 @@ public final class IndexWrites {
   }
 
   /**
+   * Reads and writes the text in one step, so that a slow thread cannot replace a newer text.
+   *
    * @param paragraph null for the name of the note
    */
-  public void update(SearchService index, String noteId, String noteName, Paragraph paragraph)
-      throws IOException {
+  public synchronized void update(
+      SearchService index, String noteId, String noteName, Paragraph paragraph) throws IOException {
     try {
       String id = (String) ID.call(null, noteId, paragraph);
       Document document = (Document) DOCUMENT.call(index, id, noteName, paragraph);

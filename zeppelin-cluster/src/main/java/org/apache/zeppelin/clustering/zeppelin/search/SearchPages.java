@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -43,8 +45,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Searches the indexes of all servers and merges the hits. All changes of a note happen on its
- * owner, which indexes the note when it becomes the owner. The other servers index it after its
- * release. Any thread may call.
+ * owner, which indexes the note when it becomes the owner, and before a search if it has saved the
+ * note. The other servers index it after its release. Any thread may call.
  */
 @TouchesZeppelin("search the notes of all servers")
 public final class SearchPages implements SearchCalls, AutoCloseable {
@@ -62,6 +64,9 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   /** No search runs between the removal of a note's entries and their replacement. */
   private final ReadWriteLock refreshing = new ReentrantReadWriteLock(true);
+
+  /** Notes that this server has saved since a search last indexed them. */
+  private final Set<String> unindexed = ConcurrentHashMap.newKeySet();
 
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
@@ -146,7 +151,9 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     if (!notes.getNotesInfo().containsKey(noteId)) {
       throw new IOException("the note is not in the list yet");
     }
-    unowned.forget(noteId);
+    if (!unowned.forget(noteId)) {
+      throw new IOException("a request still reads an older text");
+    }
     Note note = zeppelin.withNote(notes, noteId, false, fresh -> fresh);
     refreshing.writeLock().lock();
     try {
@@ -195,6 +202,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     if (present == null) {
       return List.of();
     }
+    indexSaved();
     List<Map<String, String>> found;
     refreshing.readLock().lock();
     try {
@@ -203,6 +211,24 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       refreshing.readLock().unlock();
     }
     return found.stream().map(HitFields::hit).filter(this::isThere).collect(Collectors.toList());
+  }
+
+  /**
+   * Lets the next search index the note. Zeppelin indexes a paragraph only when it is added, on
+   * another thread, which can be before the request has set its text. Does not block.
+   */
+  public void saved(String noteId) {
+    unindexed.add(noteId);
+  }
+
+  /** Synchronized, so that no search overtakes one that is still indexing. */
+  private synchronized void indexSaved() {
+    for (String noteId : unindexed) {
+      // Other notes stay: this server may own them again before the follower has indexed them.
+      if (owners.owns(noteId) && unindexed.remove(noteId)) {
+        index(noteId);
+      }
+    }
   }
 
   /**
@@ -237,6 +263,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
    * indexes would fill with such notes, and a search returns only the best hits.
    */
   private void removed(String noteId) {
+    unindexed.remove(noteId);
     DaemonThreads.offer(indexing, () -> removeFromIndex(noteId));
   }
 
