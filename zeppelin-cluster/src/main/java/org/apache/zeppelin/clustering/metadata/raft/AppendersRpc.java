@@ -151,6 +151,16 @@ public final class AppendersRpc implements RpcType {
         return request == null ? null : IdentityGuard.mark(request, identity.get());
       }
 
+      /**
+       * Ratis believes that a follower has lost acknowledged entries only when it refuses the next
+       * entry. An idle log has no next entry, so the follower would stay behind (RATIS-2523).
+       */
+      @Override
+      protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        long usual = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+        return usual < getRaftLog().getNextIndex() ? usual : Math.min(usual, replyNextIndex);
+      }
+
       @Override
       public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
           String requestId, SnapshotInfo snapshot) {

@@ -2,9 +2,9 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 /**
- * Detects that the leader does not send this server the log entries that it lacks. Ratis's leader
- * never sends entries again that a follower has once acknowledged. A follower that has lost the end
- * of its log, or its disk, therefore waits until another server leads. Not thread safe.
+ * Detects that the leader does not send this server the log entries that it lacks. While the log is
+ * idle, a leader of 0.1.0 sends no entries again that a follower has acknowledged. A follower that
+ * has lost the end of its log, or its disk, then needs another leader. Not thread safe.
  */
 final class CatchUp {
 

@@ -284,8 +284,6 @@ public class MembersTest {
       cluster.stop(emptied);
       StorageFiles.deleteAll(cluster.home(emptied));
       RaftMetadata again = cluster.start(emptied);
-      // The present leader does not send acknowledged entries again. So the emptied server
-      // requests another leader.
       Await.until(
           "the emptied server is a member again", () -> present(again).voters().size() == 3);
       Await.until(
