@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -88,8 +89,9 @@ public class LastingProcessesIT {
             "the run", () -> run(cluster, note), run -> !status(run).matches("READY|PENDING"));
     assertEquals(continued.toString(), "RUNNING", status(continued));
     // The plain server has started the process, which therefore keeps no result of an ended run.
-    String asked = "Recovering paragraph: " + continued.get("id").getAsString();
-    cluster.await("the request for the run", this::logOfProcess, log -> log.contains(asked));
+    // The request has the id of the paragraph or of its job.
+    Pattern asked = Pattern.compile("Recovering paragraph: .+ of note: " + note);
+    cluster.await("the request for the run", this::logOfProcess, asked.asPredicate());
     Files.createFile(file(name + ".end"));
     JsonObject ended =
         cluster.await("its end", () -> run(cluster, note), run -> !status(run).equals("RUNNING"));

@@ -169,8 +169,11 @@ public class TypingIT {
   public void machineOfPagesAndNotesLosesPower() throws Exception {
     // A process on that machine would let the runs wait for the grace time.
     office.drain(3);
+    cluster.post(1, "/cluster/homes", Map.of("name", "shared_process", "machine", cluster.id(1)));
     cluster.put(1, "/interpreter/setting/restart/sample", Map.of());
     cluster.run(1, "%sample pid").success();
+    // An error takes the notice of the restart, which a page would show otherwise.
+    assertEquals("ERROR", cluster.run(1, "%sample get missing").code);
     office.undrain(3);
     seatAll(3, 3);
     repairs.add(() -> office.machine("boot", 3));
