@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.chaos.Shell;
+import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -27,12 +30,18 @@ import org.junit.rules.TemporaryFolder;
  */
 public class FirstDayIT {
 
+  @ClassRule public static final TemporaryFolder PLAIN = new TemporaryFolder();
+
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private static final String DATA = "/var/lib/zeppelin/data/";
   private static final boolean PYTHON =
       Files.isDirectory(Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/python"));
   private static final String READER = PYTHON ? "python" : "reader";
+
+  // The plain server runs once for each binding mode.
+  private static final Map<String, Path> DISKS = new HashMap<>();
+  private static final Map<String, Map<String, String>> OUTPUTS = new HashMap<>();
 
   /** The output of each note on the plain server, by id, in the order of their runs. */
   private final Map<String, String> former = new LinkedHashMap<>();
@@ -91,7 +100,13 @@ public class FirstDayIT {
                     + Files.readString(Balancer.conf("shiro-cluster.ini"))
                     + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n")
             .toString();
-    moveDisk(usePlainServer(perUser));
+    if (DISKS.containsKey(perUser)) {
+      former.putAll(OUTPUTS.get(perUser));
+    } else {
+      DISKS.put(perUser, usePlainServer(perUser));
+      OUTPUTS.put(perUser, former);
+    }
+    copyDisk(DISKS.get(perUser));
     try (RealCluster cluster =
         RealCluster.onMachines(
             dir,
@@ -100,6 +115,9 @@ public class FirstDayIT {
             shiro,
             "--set",
             "zeppelin.notebook.cron.enable=true",
+            // A process for the next minute's run would outlast its deleted schedule.
+            "--set",
+            "zeppelin.cluster.warm.lead.ms=0",
             // The default, which dev/cluster.sh would replace.
             "--set",
             "zeppelin.cluster.placement.threshold.cpu=",
@@ -123,7 +141,7 @@ public class FirstDayIT {
   }
 
   private Path usePlainServer(String perUser) throws Exception {
-    Path old = folder.newFolder().toPath();
+    Path old = PLAIN.newFolder().toPath();
     Path shiro =
         Files.writeString(
             folder.newFile().toPath(),
@@ -183,14 +201,12 @@ public class FirstDayIT {
   }
 
   /** The machine gets the disk of the plain server. */
-  private void moveDisk(Path old) throws IOException {
+  private void copyDisk(Path old) throws Exception {
     dir = folder.newFolder().toPath();
     Path disk = Files.createDirectory(dir.resolve("n" + home));
-    Files.move(old.resolve("n1/conf"), disk.resolve("conf"));
-    Files.move(old.resolve("n1/data"), disk.resolve("data"));
-    Files.move(
-        old.resolve("notebook"),
-        (RealCluster.hasOwnStorageByDefault() ? disk : dir).resolve("notebook"));
+    Path notes = RealCluster.hasOwnStorageByDefault() ? disk : dir;
+    assertTrue(Shell.works("cp", "-a", old + "/n1/conf", old + "/n1/data", disk.toString()));
+    assertTrue(Shell.works("cp", "-a", old + "/notebook", notes.toString()));
   }
 
   /** Returns the output of the last paragraph. */
@@ -211,32 +227,43 @@ public class FirstDayIT {
 
   private void onASchedule() throws Exception {
     ann.script("run", String.valueOf(home), "rm data/*.out");
-    for (String note : former.keySet()) {
-      String last = Iterables.getLast(ann.paragraphIds(other, note));
-      ann.put(other, "/notebook/" + note + "/clear", null);
-      // Once a minute, so that a slow request only delays the run.
-      long second = (Instant.now().getEpochSecond() + 3) % 60;
-      ann.post(other, "/notebook/cron/" + note, Map.of("cron", second + " * * * * ?"));
-      JsonObject result =
-          ann.await(
-                  "the scheduled run",
-                  120,
-                  200,
-                  () -> ann.paragraphOf(other, note, last),
-                  paragraph ->
-                      paragraph.has("results")
-                          && paragraph.get("status").getAsString().matches("FINISHED|ERROR"))
-              .getAsJsonObject("results");
-      ann.delete(other, "/notebook/cron/" + note);
-      assertEquals(
-          result.toString(),
-          former.get(note),
-          result.getAsJsonArray("msg").get(0).getAsJsonObject().get("data").getAsString().trim());
+    // Only the last note needs another one to run before it.
+    for (List<String> notes : Iterables.partition(former.keySet(), former.size() - 1)) {
+      assertScheduledResults(notes);
     }
     ann.await(
         "the end of the scheduled runs",
         () -> ann.processes(other).toString(),
         all -> !all.contains("-isolated-"));
+  }
+
+  private void assertScheduledResults(List<String> notes) throws Exception {
+    for (String note : notes) {
+      ann.put(other, "/notebook/" + note + "/clear", null);
+      // Once a minute, so that a slow request only delays the run.
+      long second = (Instant.now().getEpochSecond() + 3) % 60;
+      ann.post(other, "/notebook/cron/" + note, Map.of("cron", second + " * * * * ?"));
+    }
+    List<String> waiting = new ArrayList<>(notes);
+    ann.await("the scheduled runs", 120, 200, () -> removeEnded(waiting), List::isEmpty);
+  }
+
+  /** Checks the notes that have a result, and deletes their schedules. Returns the others. */
+  private List<String> removeEnded(List<String> notes) throws IOException, InterruptedException {
+    for (String note : List.copyOf(notes)) {
+      JsonObject last =
+          ann.paragraphOf(other, note, Iterables.getLast(ann.paragraphIds(other, note)));
+      if (last.has("results") && last.get("status").getAsString().matches("FINISHED|ERROR")) {
+        ann.delete(other, "/notebook/cron/" + note);
+        JsonObject result = last.getAsJsonObject("results");
+        assertEquals(
+            result.toString(),
+            former.get(note),
+            result.getAsJsonArray("msg").get(0).getAsJsonObject().get("data").getAsString().trim());
+        notes.remove(note);
+      }
+    }
+    return notes;
   }
 
   /** The machines share the processors of this host. */

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
@@ -197,25 +198,60 @@ final class Homes {
   }
 
   /**
-   * Deletes the homes that a failed start has founded after that log index, unless another process
-   * may have files there.
+   * Takes the machine of a failed start out of the entries that were founded after that log index,
+   * unless files may be there. A machine that has stood in for it becomes the home.
+   *
+   * @param group whose entry in the metadata does not count; may be empty
+   * @return false if this depends on a start that is under way; call again later
    */
-  void withdraw(String group, Scopes scopes, String server, long index) {
-    for (String scope : written(scopes)) {
-      String key = Keys.HOME_PREFIX + scope;
-      metadata
-          .local()
-          .get(key)
-          .filter(entry -> entry.getEpoch() > index)
-          .filter(entry -> HomeEntries.machines(entry).equals(List.of(Membership.host(server))))
-          .filter(entry -> others(group, scopes, scope).noneMatch(other -> mayUse(other, entry)))
-          .ifPresent(
-              entry -> {
-                Blocking.await(
-                    metadata.commit(List.of(EntryCommands.remove(key, entry.getVersion()))));
-                metadata.latest();
-              });
+  boolean withdraw(String group, Scopes scopes, String server, long index) {
+    String machine = Membership.host(server);
+    if (written(scopes).isEmpty() || inherits(scopes, machine, index)) {
+      return true;
     }
+    boolean decided = true;
+    for (String scope : scopes.widestFirst()) {
+      Entry home = metadata.local().get(Keys.HOME_PREFIX + scope).orElse(null);
+      if (home != null && home.getEpoch() > index && HomeEntries.machines(home).contains(machine)) {
+        List<Entry> others = others(group, scopes, scope).collect(Collectors.toList());
+        if (others.stream().anyMatch(other -> hasStarted(other, machine, home.getEpoch()))) {
+          return true;
+        }
+        // A claim does not say on which machine its process starts.
+        decided &= others.stream().noneMatch(Homes::isStarting) && remove(machine, scope, home);
+      }
+    }
+    return decided;
+  }
+
+  /**
+   * True if the machine is a home of the process for another reason than a start after the index.
+   */
+  private boolean inherits(Scopes scopes, String machine, long index) {
+    MetadataView view = metadata.local();
+    Optional<String> origin = HomeEntries.origin(view, scopes.noteId);
+    return names(view, scopes)
+        .map(
+            name ->
+                view.get(Keys.HOME_PREFIX + name)
+                    .filter(entry -> entry.getEpoch() <= index || origin.equals(Optional.of(name)))
+                    .flatMap(entry -> HomeEntries.machines(entry).stream().findFirst())
+                    .or(() -> ofOlderProcess(view, name, members.get())))
+        .flatMap(Optional::stream)
+        .anyMatch(machine::equals);
+  }
+
+  /** Returns false if the entry has changed meanwhile. */
+  private boolean remove(String machine, String scope, Entry home) {
+    List<String> left = new ArrayList<>(HomeEntries.machines(home));
+    left.remove(machine);
+    List<Command> commands =
+        left.isEmpty()
+            ? List.of(EntryCommands.remove(home.getKey(), home.getVersion()))
+            : HomeEntries.replace(metadata.local(), scope, home.getVersion(), left);
+    ResultCode code = Blocking.await(metadata.commit(commands)).getCode();
+    metadata.latest();
+    return code != ResultCode.CONFLICT;
   }
 
   /** The other processes that can follow the scope. */
@@ -229,12 +265,13 @@ final class Homes {
                     || entry.getValue().getProcess().getNoteId().equals(scopes.noteId));
   }
 
-  /** A claim does not say on which machine its process starts. */
-  private static boolean mayUse(Entry other, Entry home) {
-    ProcessEntry process = other.getValue().getProcess();
-    return process.getState() == ProcessState.STARTING
-        || (other.getVersion() > home.getEpoch()
-            && HomeEntries.machines(home).get(0).equals(ProcessLife.machineOf(process)));
+  private static boolean isStarting(Entry process) {
+    return process.getValue().getProcess().getState() == ProcessState.STARTING;
+  }
+
+  private static boolean hasStarted(Entry process, String machine, long afterIndex) {
+    return process.getVersion() > afterIndex
+        && machine.equals(ProcessLife.machineOf(process.getValue().getProcess()));
   }
 
   /** The widest scope is included, because the neighbours follow it. */

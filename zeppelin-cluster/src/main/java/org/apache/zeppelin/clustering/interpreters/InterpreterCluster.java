@@ -203,6 +203,7 @@ public final class InterpreterCluster implements AutoCloseable {
     starts.deleteUnusedClaims();
     warm().deleteVoid();
     DaemonThreads.offer(executor, homecoming::check);
+    DaemonThreads.offer(executor, choice::reviewFailures);
   }
 
   /** The reason must reach the manager before the exit does. Another server gets a head start. */

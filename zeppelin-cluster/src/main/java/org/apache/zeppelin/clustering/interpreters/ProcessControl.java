@@ -279,10 +279,12 @@ public final class ProcessControl {
     for (Entry entry : mine) {
       ProcessEntry process = entry.getValue().getProcess();
       ProcessRef ref = ProcessCommands.ref(entry);
+      boolean restarts =
+          drain == Drain.RESTART && !process.isSilent() && !supervisor.isOfAnotherMachine(entry);
       // Other servers do not take over processes that an administrator started.
       if (process.isExisting() && all) {
         supervisor.beginStop(ref, StopCause.DRAIN_LIMIT, servers.id());
-      } else if (process.isExisting() || (drain == Drain.RESTART && !all && !process.isSilent())) {
+      } else if (process.isExisting() || (restarts && !all)) {
         supervisor.stopIfUnused(ref, StopCause.DRAIN, servers.id(), supervisor.uses(ref));
         reasons.put(ref.getInterpreterGroupId(), "ends when no run needs it");
       } else if (all || !runs.counts().containsKey(process.getInterpreterGroupId())) {

@@ -2,10 +2,14 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
@@ -28,6 +32,7 @@ final class ServerChoice {
   private final LongSupplier nanoTicker;
   private final ProcessMetrics metrics;
   private final WaitingStarts waiting;
+  private final BlockingQueue<BooleanSupplier> undecided = new LinkedBlockingQueue<>();
   private volatile Room room = (request, shortages) -> false;
 
   ServerChoice(
@@ -78,10 +83,27 @@ final class ServerChoice {
 
   /** See {@link Homes#withdraw}. */
   void failed(GroupRequest request, String server, long index) {
+    if (!withdraw(request.interpreterGroupId(), request, server, index)) {
+      // Later, the group can have a new process on that machine.
+      undecided.add(() -> withdraw("", request, server, index));
+    }
+  }
+
+  /** Continues what {@link #failed} could not decide. Call this at intervals. Blocks. */
+  void reviewFailures() {
+    List<BooleanSupplier> due = new ArrayList<>();
+    undecided.drainTo(due);
+    due.removeIf(BooleanSupplier::getAsBoolean);
+    undecided.addAll(due);
+  }
+
+  private boolean withdraw(String ignoredGroup, GroupRequest request, String server, long index) {
     try {
-      homes.withdraw(request.interpreterGroupId(), request.scopes(), server, index);
+      return homes.withdraw(ignoredGroup, request.scopes(), server, index);
     } catch (MetadataException e) {
+      // Not repeated: processes that this server does not see can write files meanwhile.
       LOGGER.info("Home of a failed start not deleted group={}", request.interpreterGroupId(), e);
+      return true;
     }
   }
 

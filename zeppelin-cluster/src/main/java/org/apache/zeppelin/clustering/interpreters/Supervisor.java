@@ -420,7 +420,8 @@ public final class Supervisor {
                 && life.ref().getInterpreterGroupId().equals(claim.getInterpreterGroupId()));
   }
 
-  private boolean isOfAnotherMachine(Entry entry) {
+  /** True if the process outlives a shutdown of this machine. */
+  boolean isOfAnotherMachine(Entry entry) {
     String launcher = entry.getValue().getProcess().getLauncher();
     return launcher != null
         && !Machine.same(Membership.host(launcher), Membership.host(servers.id()));

@@ -9,7 +9,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 public enum Drain {
   /** Other servers become their managers. Users do not notice it. */
   STAY,
-  /** They are stopped when idle. Their next use starts them on another server. */
+  /** Those of its machine are stopped when idle. Their next use starts them on another server. */
   RESTART;
 
   /** Returns empty if the server is not being drained. */

@@ -158,6 +158,38 @@ public class DrainedProcessesTest extends ProcessServers {
     assertEquals(List.of(), world.alive());
   }
 
+  /** Server 0 manages it, as after the stop of the server that has launched it. */
+  private RunningProcess processOfAnotherMachine() throws Exception {
+    RunningProcess process = find(0);
+    nodes.get(0).cluster.own().change(process.ref(), it -> it.setLauncher("127.0.0.2:1"));
+    return process;
+  }
+
+  private void assertHasAnotherManager(RunningProcess process) throws Exception {
+    assertTrue("the process lives", world.all().get(0).alive());
+    TestNodes.await("another manager", () -> !find(1).manager().equals(nodes.get(0).id));
+    assertEquals(process.epoch(), find(1).epoch());
+  }
+
+  @Test
+  public void aShutdownSparesAProcessOfAnotherMachine() throws Exception {
+    RunningProcess process = processOfAnotherMachine();
+    drain(0, Drain.RESTART);
+    TestNodes.await(
+        "the server manages no process",
+        () -> nodes.get(0).cluster.giveAway(Drain.RESTART, false) == 0);
+    assertHasAnotherManager(process);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void aStopWithoutADrainSparesAProcessOfAnotherMachine() throws Exception {
+    RunningProcess process = processOfAnotherMachine();
+    nodes.get(0).cluster.stopAll();
+    nodes.get(0).crash();
+    assertHasAnotherManager(process);
+  }
+
   @Test
   public void serverThatCannotReachTheProcessDoesNotTakeItOver() throws Exception {
     find(0);

@@ -440,8 +440,58 @@ public class HomesTest {
     choice.failed(failing, "c:1", before);
     assertEquals(List.of("c"), homes.machines(other.scopes()));
     start(other);
+    metadata.apply(EntryCommands.remove(Keys.process(failing.interpreterGroupId())));
+    choice.reviewFailures();
     choice.failed(failing, "c:1", before);
     assertEquals(List.of("c"), homes.machines(other.scopes()));
+  }
+
+  /** Makes first starts in a random interleaving. Machine c is chosen first, but starts nothing. */
+  private void startTogether(Random random, List<GroupRequest> requests) throws IOException {
+    List<GroupRequest> steps = new ArrayList<>();
+    requests.forEach(request -> steps.addAll(Collections.nCopies(3, request)));
+    Collections.shuffle(steps, random);
+    Map<String, Long> claims = new TreeMap<>();
+    Map<String, String> chosen = new TreeMap<>();
+    for (GroupRequest request : steps) {
+      String group = request.interpreterGroupId();
+      if (!claims.containsKey(group)) {
+        putProcess(request, "a:1", ProcessState.STARTING);
+        claims.put(group, metadata.local().index());
+        chosen.put(group, choice.next(request, Set.of(), List.of(), why -> {}).orElseThrow());
+      } else if (chosen.get(group).equals("c:1")) {
+        choice.failed(request, "c:1", claims.get(group));
+        chosen.put(group, choice.next(request, Set.of("c:1"), List.of(), why -> {}).orElseThrow());
+      } else {
+        putProcess(request, chosen.get(group), ProcessState.RUNNING);
+        choice.started(request, chosen.get(group));
+      }
+      choice.reviewFailures();
+    }
+  }
+
+  @Test
+  public void startsThatFailTogetherLeaveTheHomeWhereTheFilesAre() throws IOException {
+    Random random = new Random(1);
+    for (int round = 0; round < 100; round++) {
+      entries.release(any -> true);
+      boolean brought = round % 3 == 0;
+      if (brought) {
+        bring("c", "N", "bob");
+      }
+      List<String> used = someInterpreters(random);
+      List<GroupRequest> requests = new ArrayList<>();
+      for (int i = 0; i < used.size(); i++) {
+        Collections.rotate(used, 1);
+        requests.add(request("ann", "N", false, used));
+      }
+      startTogether(random, requests);
+      for (GroupRequest request : requests) {
+        String where = "round " + round;
+        assertEquals(where, brought, homes.isAway(request.interpreterGroupId(), request.scopes()));
+        assertEquals(where, brought, homes.machines(request.scopes()).contains("c"));
+      }
+    }
   }
 
   @Test
