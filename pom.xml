@@ -81,8 +81,9 @@
          JVM of its own. -->
     <test.limit.seconds>900</test.limit.seconds>
     <!-- Options of the test JVMs. The C2 compiler took more processor time than it saved.
-         Without nodelay, each answer of the JDK's HTTP server waits 40 ms. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+         Without nodelay, each answer of the JDK's HTTP server waits 40 ms. Tests block threads of
+         the common pool, which has only one on two cores since JDK 25. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=32</argLine>
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
     <test.included/>
