@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.junit.Before;
 import org.junit.Test;
 
+/** When a note that this server does not own leaves its memory. */
 public class UnownedNotesTest {
 
   private static final String NOTE = "note";

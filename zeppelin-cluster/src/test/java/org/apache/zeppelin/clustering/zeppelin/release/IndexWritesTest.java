@@ -12,6 +12,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.LuceneSearch;
 import org.junit.Test;
 
+/** Concurrent writes to a real Lucene index. */
 public class IndexWritesTest {
 
   private static Paragraph paragraph(String text) {

@@ -23,6 +23,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 
+/** What a search finds after a save. */
 public class SearchPagesTest {
 
   private final OpenNotes open = mock(OpenNotes.class, RETURNS_DEEP_STUBS);
