@@ -132,23 +132,28 @@ public final class ParagraphSends {
     }
     RemoteInterpreterResult answer = request.result(id);
     if (isUnknown(answer) && id.isPresent()) {
-      requirePermission();
-      if (isCancelled()) {
-        // An earlier request can still be on its way.
-        answer = request.result(id.map(ReceivedParagraphs.LAST_CALL::concat));
-        if (isUnknown(answer)) {
-          throw new InterpreterRPCException(CANCELLED);
-        }
-        return answer;
-      }
-      LOGGER.info(
-          "Send paragraph again paragraph={} note={}",
-          context.getParagraphId(),
-          context.getNoteId());
-      answer = request.run(id);
+      answer = sendAgain(request, job);
     }
     boolean unknown = isUnknown(answer) || (id.isEmpty() && !wasSeenRunning());
     return unknown && !job.isContinued() ? request.error(UNKNOWN_RESULT) : answer;
+  }
+
+  /** The process does not have the job, but an earlier request can still be on its way. */
+  private RemoteInterpreterResult sendAgain(Request request, JobRecord job) throws TException {
+    try {
+      requirePermission();
+    } catch (InterpreterRPCException e) {
+      // Without an obstacle, the next owner of the note needs the id.
+      return request.lastCall(job.idInProcess(), job.obstacle().orElseThrow(() -> e));
+    }
+    if (isCancelled()) {
+      return request.lastCall(job.idInProcess(), CANCELLED);
+    }
+    LOGGER.info(
+        "Send paragraph again paragraph={} note={}",
+        request.context.getParagraphId(),
+        request.context.getNoteId());
+    return request.run(job.idInProcess());
   }
 
   /** Empty until this server has {@linkplain #prepare prepared} the process. */
@@ -250,6 +255,17 @@ public final class ParagraphSends {
           throw e;
         }
         return result(id);
+      }
+    }
+
+    /** Fails with the reason if the process confirms that the job will never run. */
+    RemoteInterpreterResult lastCall(Optional<String> id, String reason) throws TException {
+      try {
+        return result(id.map(ReceivedParagraphs.LAST_CALL::concat));
+      } catch (InterpreterRPCException e) {
+        throw String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.TOO_LATE)
+            ? e.setErrorMessage(reason)
+            : e;
       }
     }
 

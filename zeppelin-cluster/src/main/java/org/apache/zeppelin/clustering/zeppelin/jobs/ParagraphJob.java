@@ -315,10 +315,11 @@ public final class ParagraphJob {
       }
       allowed = !record.wasPermitted() || server.mayRun(note.getId(), user);
     } while (!allowed && !server.owns(note.getId()));
-    return allowed
-        ? record.obstacle()
-        : Optional.of(
-            "The paragraph was not run: user " + record.user() + " may no longer run this note.");
+    if (!allowed) {
+      record.forbid(
+          "The paragraph was not run: user " + record.user() + " may no longer run this note.");
+    }
+    return record.obstacle();
   }
 
   /** Call this immediately before the code takes effect. */
@@ -391,7 +392,9 @@ public final class ParagraphJob {
   /** Call this after the cancel of the record. */
   void stoppedByUser() {
     stoppedByUser = true;
-    stoppedWhilePending = !wasRunning && shown.getStatus().isPending();
+    if (!wasRunning && shown.getStatus().isPending()) {
+      stoppedWhilePending = true;
+    }
     if (list.withdraw(record)) {
       withdrawn = true;
       ends(Job.Status.ABORT).run();

@@ -63,6 +63,9 @@ public final class ReceivedParagraphs extends Application {
   /** Before the id in a request for a result: refuse this run if it has not arrived yet. */
   public static final String LAST_CALL = "last call for ";
 
+  /** The error that confirms such a refusal. Earlier releases just do not find the run. */
+  public static final String TOO_LATE = "The run has not arrived, and will be refused";
+
   private static final int REMEMBERED_SENDERS = 10_000;
 
   /** Empty if there is none. */
@@ -165,7 +168,10 @@ public final class ReceivedParagraphs extends Application {
         kept.remove(arguments[0]);
       } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(LAST_CALL)) {
         String run = ((String) arguments[0]).substring(LAST_CALL.length());
-        return accept(run) || !byRun.containsKey(run) ? null : byRun.get(run).get();
+        if (accept(run)) {
+          throw new IllegalStateException(TOO_LATE);
+        }
+        return byRun.containsKey(run) ? byRun.get(run).get() : null;
       } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
         return byRun.get(arguments[0]).get();
       }

@@ -572,8 +572,22 @@ public class FormerProcessesTest {
       when(client.paragraph.isAborted()).thenReturn(false, true, false);
       assertThrows(
           InterpreterRPCException.class, () -> client.run(current, sends, Fate.THREE_LATE));
+      JobRecord denied = job(2_000);
+      denied.bind(1, true);
+      denied.forbid("no right");
+      doNothing()
+          .doThrow(new InterpreterException("no right"))
+          .doNothing()
+          .when(permission)
+          .require();
+      assertEquals(
+          "no right",
+          assertThrows(
+                  InterpreterRPCException.class,
+                  () -> client.run(current, sends, denied, Fate.THREE_LATE))
+              .getErrorMessage());
       for (int i = 0; i < 4; i++) {
-        assertEquals("it has arrived after its cancel", ++runs + " {}", client.run(current, sends));
+        assertEquals("both have arrived too late", ++runs + " {}", client.run(current, sends));
       }
     }
   }
