@@ -297,13 +297,14 @@ scenario('text is kept that has reached the owner after the removal of its parag
   assert.deepEqual(world.texts(), ['mine', 'x']);
 });
 
-scenario('a start is no repetition after another run or form value', (world, tab) => {
+scenario('starts that go through the note twice run once, unless a form value is new', (world, tab) => {
   apart(world, tab, () => {
-    ['n1', 'n2', 'n1'].forEach((id) => tab.run(id));
+    ['n1', 'n2', 'n1', 'n2'].forEach((id) => tab.run(id));
     tab.send('SAVE_NOTE_FORMS', {noteId: 'n', noteParams: {a: 1}});
     tab.run('n1');
   });
-  assert.deepEqual(world.owner.runs.map(({id}) => id), ['n1', 'n2', 'n1', 'n1']);
+  assert.deepEqual(world.owner.runs.map(({id}) => id), ['n1', 'n2', 'n1']);
+  assert.match(tab.told.join(), /earlier start/);
 });
 
 scenario('a conflict lasts until one of its lines is deleted', (world, tab, colleague) => {

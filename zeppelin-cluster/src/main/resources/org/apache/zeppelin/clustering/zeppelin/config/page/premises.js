@@ -16,6 +16,7 @@ import {sameLines} from './text.js';
  * @property {string[]} order ids of the paragraphs
  * @property {string} results when the paragraphs that it concerns have last ended
  * @property {boolean} blind the page did not show the effect of an earlier request of this kind yet
+ * @property {boolean} repeats it equals the last unanswered run
  * @property {Request[]} cancels the unsaved runs that it cancels
  */
 
@@ -62,7 +63,9 @@ export function premiseOf(message, edits) {
   const relied = ['PARAGRAPH_REMOVE', 'RUN_ALL_PARAGRAPHS'].includes(op) ? [...fields.keys()].filter(Boolean) : [];
   const unanswered = edits.requests.filter(({state, refusal}) => state !== 'done' && refusal === undefined)
     .map((each) => each.message);
-  const previous = unanswered.filter((each) => /^RUN_|^ANGULAR_|_NOTE_FORMS/.test(each.op)).at(-1);
+  const lastForm = unanswered.map((each) => /^ANGULAR_|_NOTE_FORMS/.test(each.op)).lastIndexOf(true);
+  const same = unanswered.slice(lastForm + 1).filter((each) => each.op.startsWith('RUN_'))
+    .map((each) => each.op === op && equal(codeOf(each), codeOf(message)));
   return {
     fields: new Map([...fields].map(([id, mine]) => [id, {base: edits.fields(id), mine}])),
     texts: new Map(relied.map((id) => [id, edits.wanted(id)])),
@@ -70,7 +73,8 @@ export function premiseOf(message, edits) {
     results: resultsOf(edits.note, message),
     blind: PLACES.test(op)
       ? unanswered.some((each) => PLACES.test(each.op) || each.op === 'PARAGRAPH_REMOVE')
-      : op.startsWith('RUN_') && previous?.op === op && equal(codeOf(previous), codeOf(message)),
+      : same.includes(true),
+    repeats: same.at(-1) === true,
     cancels: edits.requests.filter((each) => op.startsWith('CANCEL_') && each.message.op.startsWith('RUN_')
       && (op.includes('_ALL_') || each.premise?.fields.has(data.id))),
   };
@@ -88,7 +92,10 @@ export function cannotWait({message: {op}, premise, since}) {
   if (premise?.blind && PLACES.test(op) && since !== undefined) {
     return 'The connection was interrupted, and the page did not show your previous change of the paragraphs yet';
   }
-  return premise?.blind && op.startsWith('RUN_') ? '' : undefined;
+  if (premise?.blind && op.startsWith('RUN_')) {
+    return premise.repeats ? '' : 'Your earlier start of the same code still counts. Wait for its result';
+  }
+  return undefined;
 }
 
 /**
