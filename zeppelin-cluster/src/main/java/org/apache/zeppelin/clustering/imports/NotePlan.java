@@ -263,6 +263,8 @@ public final class NotePlan {
                     : " Change the permissions of the note or cronExecutingUser, and import again"));
         incomplete = never.isEmpty() && !request.source.isBackup();
         return;
+      } else if (!checked && !mayRun(wanted.user(), wanted.roles(), facts)) {
+        warnings.add("The schedule " + wanted + " stays, although this user may not run the note");
       }
     }
     schedule = wanted;

@@ -331,6 +331,8 @@ public class NotePlanTest {
             if (note.schedule.namesUser() || ofUser) {
               assertTrue(note.schedule.roles().containsAll(owners));
               assertTrue(trial.plan.json().get("warnings").toString().contains("Only the roles"));
+            } else if (!note.schedule.roles().containsAll(owners)) {
+              assertTrue(trial.plan.json().get("warnings").toString().contains("may not run"));
             }
           }
         });
