@@ -111,10 +111,7 @@ final class NoteGateway implements ClusterNotes {
         };
     boolean written = saving.call(() -> actions().save(note, subject, postpones));
     member.saves().saveSucceeded(noteId);
-    if (!note.isPersonalizedMode()) {
-      // There, the shared text is that of the user who ran it last.
-      member.search().saved(noteId);
-    }
+    member.search().saved(noteId);
     if (written) {
       recorded.run();
       jobsSaved.ifPresent(Runnable::run);

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -226,7 +227,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     for (String noteId : unindexed) {
       // Other notes stay: this server may own them again before the follower has indexed them.
       if (owners.owns(noteId) && unindexed.remove(noteId)) {
-        index(noteId);
+        // In personalised mode, the shared text is that of the user who ran it last.
+        index(noteId, note -> !note.isPersonalizedMode());
       }
     }
   }
@@ -295,7 +297,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   }
 
   private void indexLater(String noteId) {
-    DaemonThreads.offer(indexing, () -> index(noteId));
+    DaemonThreads.offer(indexing, () -> index(noteId, note -> true));
   }
 
   /** Indexes a note of this server whose whole text is new. Does not block. */
@@ -305,7 +307,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     }
   }
 
-  private void index(String noteId) {
+  private void index(String noteId, Predicate<Note> wanted) {
     SearchService present = index.get();
     if (present == null || !owners.owns(noteId)) {
       return;
@@ -316,7 +318,9 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
           noteId,
           false,
           note -> {
-            zeppelin.index(present, note);
+            if (wanted.test(note)) {
+              zeppelin.index(present, note);
+            }
             return null;
           });
     } catch (IOException | RuntimeException e) {

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.search.SearchService;
 import org.junit.After;
@@ -28,6 +29,7 @@ public class SearchPagesTest {
 
   private final OpenNotes open = mock(OpenNotes.class, RETURNS_DEEP_STUBS);
   private final List<String> steps = new ArrayList<>();
+  private final Note note = mock(Note.class);
   private SearchPages pages;
 
   @Before
@@ -38,7 +40,7 @@ public class SearchPagesTest {
     NoteManager notes = mock(NoteManager.class);
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.withNote(eq(notes), eq("note"), eq(false), any()))
-        .thenAnswer(call -> call.<NoteUse<?>>getArgument(3).with(null));
+        .thenAnswer(call -> call.<NoteUse<?>>getArgument(3).with(note));
     doAnswer(call -> steps.add("index")).when(zeppelin).index(any(), any());
     SearchService index = mock(SearchService.class);
     when(index.query("word"))
@@ -65,6 +67,15 @@ public class SearchPagesTest {
     pages.search("word");
     pages.search("word");
     assertEquals(List.of("index", "query", "query"), steps);
+  }
+
+  @Test
+  public void aSaveDoesNotBringAPersonalTextIntoTheIndex() {
+    when(open.owners().owns("note")).thenReturn(true);
+    pages.saved("note");
+    when(note.isPersonalizedMode()).thenReturn(true);
+    pages.search("word");
+    assertEquals(List.of("query"), steps);
   }
 
   @Test
