@@ -152,6 +152,8 @@ public final class ConfParagraphs {
 
   private static PropertyDiff toReach(Map<String, String> wanted, Properties present) {
     PropertyDiff diff = PropertyDiffs.between(InterpreterProcessProvider.strings(present), wanted);
+    // That path is on the machine of the process.
+    diff.getChanged().remove(ZeppelinProcesses.LOCAL_REPO);
     diff.getRemoved().removeAll(PropertyDiffs.OF_RUN);
     return diff;
   }

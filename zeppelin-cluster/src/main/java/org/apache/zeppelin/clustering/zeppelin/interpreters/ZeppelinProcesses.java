@@ -46,7 +46,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcesses.class);
 
-  private static final String LOCAL_REPO = "zeppelin.interpreter.localRepo";
+  static final String LOCAL_REPO = "zeppelin.interpreter.localRepo";
 
   private final String serverId;
   private final InterpreterSettingManager settings;
