@@ -245,7 +245,7 @@ final class TrialUser {
       System.out.println("No outcome for " + batch.jobs + ": " + batch.story);
       // Only a sentence in the page can still explain these jobs.
       String notices = page == null ? "" : page.takeNotices();
-      if (!notices.isEmpty()) {
+      if (notices.matches("(?s).*(was not run|your request \"run).*")) {
         batch.story.add("notices: " + notices);
         batch.jobs.stream()
             .filter(job -> job.verdict == Batch.Verdict.NONE)

@@ -230,6 +230,17 @@ public class GitMirrorTest {
   }
 
   @Test
+  public void receiptsOfPagesStayOutOfAllCommits() throws Exception {
+    String info = ",\"info\":{\"clusterReceipts\":\"0123456789ab:7\"}}";
+    save("A", "/a", "{\"name\":\"one\"" + info);
+    checkpoint("A", "first", "ann");
+    save("A", "/a", "{\"name\":\"two\"" + info);
+    push();
+    assertEquals("{\"name\":\"one\",\"info\":{}}", git("show", "HEAD^:a_A.zpln"));
+    assertEquals("{\"name\":\"two\",\"info\":{}}", git("show", "HEAD:a_A.zpln"));
+  }
+
+  @Test
   public void movesAndRemovalsOnlyAddCommits() throws Exception {
     save("A", "/old", "one");
     save("B", "/gone", "b");
