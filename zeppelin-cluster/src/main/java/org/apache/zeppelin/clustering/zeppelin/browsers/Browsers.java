@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
   private final HeldMessages held = new HeldMessages(new OutputBacklog());
+
+  /** The connections for which this server is opening a note. */
+  private final Set<NotebookSocket> opening = Collections.synchronizedSet(new HashSet<>());
 
   /** Closed connections. Their last message may still be in progress. */
   private final Set<NotebookSocket> ended =
@@ -105,8 +109,18 @@ public final class Browsers implements RemoteBrowser.Factory {
     left(requests, socket);
   }
 
+  /**
+   * Drops appended output until the message is {@linkplain #handled handled}; the whole output
+   * follows then. Zeppelin subscribes a page before it sends the note, so a page that has missed
+   * lines would show later ones.
+   */
+  void opens(NotebookSocket socket) {
+    opening.add(socket);
+  }
+
   /** Called when a message was handled, here or on another server. */
   void handled(UserRequests requests, NotebookSocket socket) {
+    opening.remove(socket);
     if (ended.contains(socket)) {
       // The message has registered the closed connection again, here or at the owner of its note.
       left(requests, socket);
@@ -199,7 +213,9 @@ public final class Browsers implements RemoteBrowser.Factory {
     connections(noteId).forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.REOPEN));
   }
 
-  /** Called before each message to a browser. Returns true if it is sent later, or in parts. */
+  /**
+   * Called before each message to a browser. Returns true if it is sent later, in parts or never.
+   */
   public boolean holds(NotebookSocket socket, String text) {
     if (links.isSending()) {
       return false;
@@ -208,7 +224,10 @@ public final class Browsers implements RemoteBrowser.Factory {
       links.reopens(socket);
       return true;
     }
-    return held.holds(socket, text) || links.rewrites(socket, text);
+    return (opening.contains(socket)
+            && BrowserMessage.operationOf(text).equals("PARAGRAPH_APPEND_OUTPUT"))
+        || held.holds(socket, text)
+        || links.rewrites(socket, text);
   }
 
   private List<NotebookSocket> connections(String noteId) {

@@ -214,6 +214,7 @@ public final class MessageRouter {
       saves.begin(
           noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles);
       if (operation.opensNote()) {
+        browsers.opens(message.socket);
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
       planSaves(message.head);

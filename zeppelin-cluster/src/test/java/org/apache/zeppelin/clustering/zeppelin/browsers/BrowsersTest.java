@@ -46,6 +46,16 @@ public class BrowsersTest {
           mock(PageLinks.class),
           mock(MessageAudit.class));
 
+  @Test
+  public void appendedOutputDoesNotOvertakeTheNoteThatAPageOpens() {
+    String append = "{\"op\":\"PARAGRAPH_APPEND_OUTPUT\"}";
+    browsers.opens(socket);
+    assertTrue(browsers.holds(socket, append));
+    assertFalse(browsers.holds(socket, "{\"op\":\"NOTE\"}"));
+    browsers.handled(requests, socket);
+    assertFalse(browsers.holds(socket, append));
+  }
+
   /** Jetty reports the end of a connection on another thread than the last message. */
   @Test
   public void connectionThatClosesDuringItsLastMessageIsRemoved() {
