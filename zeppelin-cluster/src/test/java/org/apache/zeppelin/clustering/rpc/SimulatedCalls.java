@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.rpc;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
@@ -68,7 +70,7 @@ public final class SimulatedCalls {
         here,
         peer.machine(),
         () -> {
-          handle(peer.service(), method, arguments, answer);
+          handle((Map<?, ?>) peer.service(), method, arguments, answer);
           network.send(peer.machine(), here, () -> answer.here = true);
         });
     if (!scheduler.await(() -> answer.here, TimeUnit.MILLISECONDS.toNanos(timeoutMillis))) {
@@ -80,12 +82,17 @@ public final class SimulatedCalls {
     return answer.value;
   }
 
-  private static void handle(Object service, Method method, Object[] arguments, Answer answer) {
+  private static void handle(Map<?, ?> services, Method method, Object[] arguments, Answer answer) {
+    Class<?> calls =
+        Stream.of(SegmentCalls.class.getMethods())
+                .anyMatch(each -> each.getName().equals(method.getName()))
+            ? SegmentCalls.class
+            : NoteCalls.class;
     try {
       answer.value =
-          NoteCalls.class
+          calls
               .getMethod(method.getName(), method.getParameterTypes())
-              .invoke(service, arguments);
+              .invoke(services.get(calls), arguments);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof Error) {
         throw (Error) e.getCause();

@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /** The running servers and their users. */
-final class Cluster {
+final class Cluster implements Faults.Target<SimulatedServer> {
 
   private static final int SERVERS = 3;
   private static final int USERS = 2;
@@ -89,11 +89,13 @@ final class Cluster {
     return servers.size() == SERVERS;
   }
 
-  SimulatedLog log() {
+  @Override
+  public SimulatedLog log() {
     return log;
   }
 
-  Collection<SimulatedServer> servers() {
+  @Override
+  public Collection<SimulatedServer> servers() {
     return servers.values();
   }
 
@@ -117,7 +119,8 @@ final class Cluster {
   }
 
   /** Ends the process of a server and starts a new one. */
-  void restart(SimulatedServer server) {
+  @Override
+  public void restart(SimulatedServer server) {
     restart(server, anyFormat());
   }
 

@@ -2,18 +2,29 @@
 package org.apache.zeppelin.clustering.simulation;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Network;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /** Causes faults. The seed determines their kinds and durations. */
-final class Faults {
+final class Faults<S extends Member> {
 
   private static final int LONGEST_MILLIS = 15_000;
   private static final int MOST_STEPS = 500;
+
+  /** The running servers. */
+  interface Target<S> {
+    Collection<S> servers();
+
+    SimulatedLog log();
+
+    void restart(S server);
+  }
 
   private enum Kind {
     SUSPEND,
@@ -29,18 +40,18 @@ final class Faults {
 
   private final Scheduler scheduler = Scheduler.current();
   private final Network network = scheduler.network();
-  private final Cluster cluster;
+  private final Target<S> cluster;
 
-  Faults(Cluster cluster) {
+  Faults(Target<S> cluster) {
     this.cluster = cluster;
   }
 
   /** Causes a fault and waits for some time. */
   void next() {
-    List<SimulatedServer> all = new ArrayList<>(cluster.servers());
+    List<S> all = new ArrayList<>(cluster.servers());
     if (!all.isEmpty()) {
       Kind kind = Kind.values()[scheduler.random(Kind.values().length)];
-      SimulatedServer server = all.get(scheduler.random(all.size()));
+      S server = all.get(scheduler.random(all.size()));
       Trace.say(kind + " " + server.machine());
       make(kind, server, server.machine());
     }
@@ -51,7 +62,7 @@ final class Faults {
     }
   }
 
-  private void make(Kind kind, SimulatedServer server, Machine machine) {
+  private void make(Kind kind, S server, Machine machine) {
     switch (kind) {
       case SUSPEND:
       case SUSPEND_SILENTLY:

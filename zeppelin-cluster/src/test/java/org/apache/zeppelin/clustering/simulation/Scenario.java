@@ -32,7 +32,7 @@ public final class Scenario implements LongConsumer {
   private final Notes notes = new Notes();
   private final Promises promises = new Promises();
   private final Cluster cluster = new Cluster(notes, promises);
-  private final Faults faults = new Faults(cluster);
+  private final Faults<SimulatedServer> faults = new Faults<>(cluster);
 
   @Override
   public void accept(long steps) {

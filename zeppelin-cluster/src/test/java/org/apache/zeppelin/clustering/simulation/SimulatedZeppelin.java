@@ -39,7 +39,7 @@ final class SimulatedZeppelin implements LocalNotes {
   static final String MOVE = "POST";
   static final String REMOVE = "DELETE";
   static final int OK = 200;
-  private static final int FAILED = 500;
+  static final int FAILED = 500;
 
   private final SimulatedTree list;
   private final TreeFollower follower;
@@ -166,7 +166,7 @@ final class SimulatedZeppelin implements LocalNotes {
     return list.paths();
   }
 
-  private static RestAnswer answer(int status, String text) {
+  static RestAnswer answer(int status, String text) {
     return new RestAnswer(status, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 

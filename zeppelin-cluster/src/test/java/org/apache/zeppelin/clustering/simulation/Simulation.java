@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.simulation;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +15,7 @@ import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.WovenClasses;
 
-/** Runs the {@link Scenario} with many seeds, several at a time. */
+/** Runs a scenario with many seeds, several at a time. */
 final class Simulation {
 
   static final long STEPS_OF_A_SEED = 50_000;
@@ -27,8 +28,9 @@ final class Simulation {
   /**
    * @param without methods of production classes to disable, see {@link WovenClasses}
    */
-  Simulation(String... without) throws ReflectiveOperationException {
-    scenario = new WovenClasses(without).loadClass(Scenario.class.getName()).getConstructor();
+  Simulation(Class<? extends LongConsumer> type, String... without)
+      throws ReflectiveOperationException {
+    scenario = new WovenClasses(without).loadClass(type.getName()).getConstructor();
   }
 
   /** Result of one seed. Immutable. */
@@ -40,9 +42,11 @@ final class Simulation {
     final long fingerprint;
 
     final Optional<Throwable> failure;
+    final Map<String, Long> counts;
 
     private Outcome(long seed, Scheduler scheduler, Throwable failure) {
       this.seed = seed;
+      this.counts = scheduler.counts();
       this.steps = scheduler.steps();
       this.fingerprint = 31 * scheduler.nowNanos() + scheduler.randomLong();
       this.failure = Optional.ofNullable(failure);

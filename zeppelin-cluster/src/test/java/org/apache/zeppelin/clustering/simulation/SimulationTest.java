@@ -4,8 +4,9 @@ package org.apache.zeppelin.clustering.simulation;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.simulation.Simulation.Outcome;
 import org.junit.Test;
@@ -17,29 +18,114 @@ public class SimulationTest {
   private static final long SEED = Long.getLong("simulation.seed", 1);
   private static final long STEPS = Long.getLong("simulation.steps", 1_000_000);
 
-  private static Outcome last(String... without) throws Exception {
+  private static List<Outcome> run(
+      Class<? extends LongConsumer> scenario, long total, String... without) throws Exception {
     long start = System.nanoTime();
-    long seeds = Math.max(1, STEPS / Simulation.STEPS_OF_A_SEED);
-    List<Outcome> outcomes = new Simulation(without).run(SEED, seeds);
+    long seeds = Math.max(1, total / Simulation.STEPS_OF_A_SEED);
+    List<Outcome> outcomes = new Simulation(scenario, without).run(SEED, seeds);
     long steps = outcomes.stream().mapToLong(outcome -> outcome.steps).sum();
-    Outcome last = outcomes.get(outcomes.size() - 1);
     System.out.printf(
-        "Simulated %d steps, %.0f/s, disabled methods %s; %s%n",
-        steps, steps * 1e9 / (System.nanoTime() - start), List.of(without), last);
-    return last;
+        "Simulated %d steps of %s, %.0f/s, disabled methods %s; %s%n",
+        steps,
+        scenario.getSimpleName(),
+        steps * 1e9 / (System.nanoTime() - start),
+        List.of(without),
+        Iterables.getLast(outcomes));
+    return outcomes;
   }
 
   private static void assertFinds(String defect, String... without) throws Exception {
-    String failure = last(without).failure.map(Throwable::toString).orElse("no failure");
-    assertTrue(failure, failure.matches("(?s).*(" + defect + ").*"));
+    assertFinds(Scenario.class, defect, without);
+  }
+
+  private static void assertFinds(
+      Class<? extends LongConsumer> scenario, String defect, String... without) throws Exception {
+    String last = Iterables.getLast(run(scenario, STEPS, without)).toString();
+    assertTrue(last, last.matches("(?s).*(" + defect + ").*"));
+  }
+
+  private static List<Outcome> assertHolds(Class<? extends LongConsumer> scenario, long steps)
+      throws Exception {
+    String without = System.getProperty("simulation.without", "");
+    List<Outcome> outcomes =
+        run(scenario, steps, without.isEmpty() ? new String[0] : without.split(","));
+    Outcome last = Iterables.getLast(outcomes);
+    if (last.failure.isPresent()) {
+      throw new AssertionError(last.toString(), last.failure.get());
+    }
+    return outcomes;
   }
 
   @Category(Slow.class)
   @Test
   public void guaranteesHoldDuringFaults() throws Exception {
-    String without = System.getProperty("simulation.without", "");
-    assertEquals(
-        Optional.empty(), last(without.isEmpty() ? new String[0] : without.split(",")).failure);
+    assertHolds(Scenario.class, STEPS);
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageHoldsDuringFaults() throws Exception {
+    List<Outcome> outcomes = assertHolds(StorageScenario.class, STEPS);
+    for (Covered each : Covered.values()) {
+      long count =
+          outcomes.stream().mapToLong(seed -> seed.counts.getOrDefault(each.name(), 0L)).sum();
+      System.out.println(each + ": " + count);
+      // Once in four seeds, because a single one need not have everything.
+      assertTrue("Only " + count + " times " + each, count >= outcomes.size() / 4);
+    }
+  }
+
+  @Test
+  public void ownStorageHoldsInTwoSeeds() throws Exception {
+    assertHolds(StorageScenario.class, 2 * Simulation.STEPS_OF_A_SEED);
+  }
+
+  @Test
+  public void ownStorageShowsAnAnswerBeforeTheCommit() throws Exception {
+    assertFinds(
+        StorageScenario.class,
+        " lacks the acknowledged change ",
+        "PlantedDefects.answersBeforeTheCommit");
+  }
+
+  @Test
+  public void ownStorageShowsAFoldThatLosesANewerPatch() throws Exception {
+    assertFinds(
+        StorageScenario.class, " has lost the changes ", "PlantedDefects.foldsUnconditionally");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsADeletedSegmentOfARevision() throws Exception {
+    assertFinds(
+        StorageScenario.class, " has a revision that needs the deleted ", "NoteRevisions.segments");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsASaveByAFormerOwner() throws Exception {
+    assertFinds(
+        StorageScenario.class,
+        " not from its present owner",
+        "PlantedDefects.savesWithoutTheClaim");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsARunThatIsSentTwice() throws Exception {
+    assertFinds(StorageScenario.class, " runs twice", "JobRecord.inherit");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsANameThatIsNotFlushed() throws Exception {
+    assertFinds(StorageScenario.class, " is not flushed on a majority", "DurableFiles.flushNames");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAMissingRepair() throws Exception {
+    assertFinds(StorageScenario.class, " a disk is not repaired", "NoteRepair.settle");
   }
 
   @Test
@@ -87,7 +173,9 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void theSameSeedGivesTheSameRun() throws Exception {
-    Outcome first = new Simulation().run(SEED);
-    assertEquals(first.fingerprint, new Simulation().run(SEED).fingerprint);
+    for (Class<? extends LongConsumer> scenario : List.of(Scenario.class, StorageScenario.class)) {
+      Outcome first = new Simulation(scenario).run(SEED);
+      assertEquals(first.fingerprint, new Simulation(scenario).run(SEED).fingerprint);
+    }
   }
 }

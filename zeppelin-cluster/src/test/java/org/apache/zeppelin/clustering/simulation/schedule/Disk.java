@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.simulation.schedule;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -10,11 +11,13 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -27,9 +30,15 @@ public final class Disk {
   private BiConsumer<Path, byte[]> created = (file, content) -> {};
   private Consumer<Path> deleted = path -> {};
 
-  private static final class Node {
+  /** A file or a directory. An open file keeps it after a rename or a deletion. */
+  static final class Node {
     private final Map<String, Node> children;
-    private final byte[] content;
+    private byte[] content;
+    private Map<String, Node> flushedChildren = Map.of();
+    private byte[] flushedContent = new byte[0];
+
+    /** The other directories of renames that are not flushed. A journal keeps a rename whole. */
+    private final Deque<Node> partners = new ArrayDeque<>();
 
     private Node(Map<String, Node> children, byte[] content) {
       this.children = children;
@@ -38,6 +47,50 @@ public final class Disk {
 
     private static Node directory() {
       return new Node(new TreeMap<>(), null);
+    }
+
+    byte[] content() {
+      return content;
+    }
+
+    void append(ByteBuffer bytes) {
+      content =
+          ByteBuffer.allocate(content.length + bytes.remaining()).put(content).put(bytes).array();
+    }
+
+    void flush() {
+      flushedContent = content;
+      if (isDirectory()) {
+        flushedChildren = new TreeMap<>(children);
+      }
+      while (!partners.isEmpty()) {
+        partners.remove().flush();
+      }
+    }
+
+    private void flushSomeNames(BooleanSupplier chosen) {
+      if (isDirectory()) {
+        if (chosen.getAsBoolean()) {
+          flush();
+        }
+        children.values().forEach(child -> child.flushSomeNames(chosen));
+      }
+    }
+
+    private boolean dropUnflushed() {
+      if (!isDirectory()) {
+        boolean dropped = !Arrays.equals(content, flushedContent);
+        content = flushedContent;
+        return dropped;
+      }
+      boolean dropped = !children.equals(flushedChildren);
+      partners.clear();
+      children.clear();
+      children.putAll(flushedChildren);
+      for (Node child : children.values()) {
+        dropped |= child.dropUnflushed();
+      }
+      return dropped;
     }
 
     private boolean isDirectory() {
@@ -76,7 +129,7 @@ public final class Disk {
   }
 
   /** As in a kernel, {@code ..} leaves only a directory that exists. */
-  private Node existing(Path path) throws IOException {
+  Node existing(Path path) throws IOException {
     Deque<Node> above = new ArrayDeque<>();
     Node node = root;
     for (Path name : path) {
@@ -113,6 +166,12 @@ public final class Disk {
       node = node.children.computeIfAbsent(name.toString(), key -> Node.directory());
     }
     if (!node.isDirectory()) {
+      throw new FileAlreadyExistsException(path.toString());
+    }
+  }
+
+  void createDirectory(Path path) throws IOException {
+    if (parent(path).children.putIfAbsent(name(path), Node.directory()) != null) {
       throw new FileAlreadyExistsException(path.toString());
     }
   }
@@ -178,6 +237,8 @@ public final class Disk {
     }
     source.children.remove(name(from));
     target.children.put(name(to), moved);
+    source.partners.add(target);
+    target.partners.add(source);
     visit(to, moved);
   }
 
@@ -221,5 +282,30 @@ public final class Disk {
       return;
     }
     node.children.forEach((name, child) -> collect(path.resolve(name), child, files));
+  }
+
+  /** Puts an empty device at a directory below the root, in place of any former one. */
+  public void mount(Path device) {
+    root.children.put(name(device), Node.directory());
+  }
+
+  /**
+   * Drops the names and contents on a device that were not flushed. Returns false if there were
+   * none.
+   *
+   * @param writtenBack asked for each directory: true if the kernel has flushed its names by itself
+   */
+  public boolean losePower(Path device, BooleanSupplier writtenBack) {
+    find(device).flushSomeNames(writtenBack);
+    return find(device).dropUnflushed();
+  }
+
+  /** True if the file exists, and a power loss of its device would leave it as it is. */
+  public boolean isDurable(Path device, Path file) {
+    Node node = find(device);
+    for (Path name : device.relativize(file)) {
+      node = node == null ? null : node.flushedChildren.get(name.toString());
+    }
+    return node != null && node == find(file) && Arrays.equals(node.content, node.flushedContent);
   }
 }

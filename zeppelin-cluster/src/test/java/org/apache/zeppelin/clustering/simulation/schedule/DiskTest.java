@@ -137,4 +137,29 @@ public class DiskTest {
       assertEquals("step " + step + ", kind " + kind + " " + name + " " + other, expected, actual);
     }
   }
+
+  @Test
+  public void aPowerLossKeepsOnlyFlushedNamesAndContents() throws IOException {
+    Path device = Path.of("/device");
+    Path whole = device.resolve("whole");
+    Path empty = device.resolve("empty");
+    Path unnamed = device.resolve("unnamed");
+    disk.mount(device);
+    disk.write(whole, new byte[] {1});
+    disk.write(empty, new byte[] {2});
+    disk.existing(whole).flush();
+    disk.existing(device).flush();
+    disk.write(unnamed, new byte[] {3});
+    disk.existing(unnamed).flush();
+    List<Path> durable = disk.list(device);
+    durable.removeIf(file -> !disk.isDurable(device, file));
+    assertEquals(List.of(whole), durable);
+    disk.delete(whole);
+
+    disk.losePower(device, () -> false);
+
+    assertEquals(List.of(empty, whole), disk.list(device));
+    assertEquals("[1]", Arrays.toString(disk.read(whole)));
+    assertEquals("[]", Arrays.toString(disk.read(empty)));
+  }
 }

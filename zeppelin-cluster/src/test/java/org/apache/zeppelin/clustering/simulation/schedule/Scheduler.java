@@ -5,8 +5,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
@@ -30,11 +32,13 @@ public final class Scheduler {
   private final Monitors monitors = new Monitors(this);
   private final Disk disk = new Disk();
   private final Network network = new Network(this);
+  private final Map<String, Long> counts = new TreeMap<>();
   private final CountDownLatch end = new CountDownLatch(1);
   private long nowNanos = 1_000_000_000_000L;
   private long steps;
   private long switches;
   private long planned;
+  private boolean inspecting;
   private volatile boolean over;
   private volatile Throwable failure;
 
@@ -159,10 +163,34 @@ public final class Scheduler {
     tasks.add(task);
   }
 
+  /** Runs a check that uses woven classes, without steps. It must not wait. */
+  public void inspect(Runnable check) {
+    inspecting = true;
+    try {
+      check.run();
+    } finally {
+      inspecting = false;
+    }
+  }
+
+  /** Records that something has happened which a test wants to have covered. */
+  public void count(String what) {
+    if (!over) {
+      counts.merge(what, 1L, Long::sum);
+    }
+  }
+
+  public Map<String, Long> counts() {
+    return Map.copyOf(counts);
+  }
+
   /** Counts a step of the calling thread. Other threads may run before it continues. */
   public void step() {
     Worker worker = Worker.current();
     requireAlive(worker);
+    if (inspecting) {
+      return;
+    }
     steps++;
     nowNanos += 1 + random.nextInt(stepNanos);
     if (random.nextInt(PERCENT) < switchPercent) {

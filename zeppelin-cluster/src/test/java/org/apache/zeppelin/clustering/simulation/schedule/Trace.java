@@ -35,6 +35,9 @@ public final class Trace {
             ? (Object[]) arguments[1]
             : Arrays.copyOfRange(arguments, 1, arguments.length);
     say(head + " " + MessageFormatter.arrayFormat((String) arguments[0], rest).getMessage());
+    if (rest.length > 0 && rest[rest.length - 1] instanceof Throwable) {
+      say("caused by " + rest[rest.length - 1]);
+    }
   }
 
   /** Prints a line if the system property {@code simulation.log} is true. */

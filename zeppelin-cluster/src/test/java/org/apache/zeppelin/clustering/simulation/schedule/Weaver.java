@@ -13,6 +13,8 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
+import net.bytebuddy.jar.asm.commons.ClassRemapper;
+import net.bytebuddy.jar.asm.commons.SimpleRemapper;
 
 /** Replaces calls of the JDK in a class file with calls of {@link Woven} and {@link WovenFiles}. */
 final class Weaver {
@@ -33,6 +35,11 @@ final class Weaver {
           Map.entry("java/lang/System.currentTimeMillis", WOVEN),
           Map.entry("java/util/UUID.randomUUID", WOVEN),
           Map.entry("java/util/Set.copyOf", WOVEN),
+          Map.entry("java/util/stream/Collectors.toUnmodifiableSet", WOVEN),
+          Map.entry("java/security/SecureRandom.nextLong", WOVEN),
+          Map.entry(CONCURRENT + "CountDownLatch.await", WOVEN),
+          Map.entry(CONCURRENT + "Semaphore.tryAcquire", WOVEN),
+          Map.entry(CONCURRENT + "BlockingQueue.poll", WOVEN),
           Map.entry("org/slf4j/LoggerFactory.getLogger", WOVEN),
           Map.entry(CONCURRENT + "CompletableFuture.join", WOVEN),
           Map.entry(CONCURRENT + "CompletableFuture.get", WOVEN),
@@ -71,6 +78,16 @@ final class Weaver {
           CONCURRENT + "ScheduledThreadPoolExecutor",
           Type.getInternalName(Timer.class));
 
+  /** Classes that are replaced everywhere, because the JDK opens a real file for each object. */
+  private static final Map<String, String> OPEN_FILES =
+      Map.of(
+          "java/nio/channels/FileChannel", Type.getInternalName(OpenFile.class),
+          "java/io/RandomAccessFile", Type.getInternalName(OpenFile.class),
+          "java/io/FileInputStream", Type.getInternalName(OpenFile.class));
+
+  /** Its random numbers have a fixed seed. */
+  private static final String SEEDED = "org/apache/zeppelin/clustering/segments/Chunker";
+
   private Weaver() {}
 
   /**
@@ -79,7 +96,10 @@ final class Weaver {
   static byte[] weave(byte[] original, Set<String> without) {
     ClassReader reader = new ClassReader(original);
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    reader.accept(new Classes(writer, without), 0);
+    reader.accept(
+        new Classes(
+            new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, OPEN_FILES)), without),
+        0);
     return writer.toByteArray();
   }
 
@@ -136,6 +156,9 @@ final class Weaver {
       if (result.equals(Type.getType(Optional.class))) {
         out.visitMethodInsn(
             Opcodes.INVOKESTATIC, result.getInternalName(), "empty", "()" + result, false);
+      } else if (result.equals(Type.getType(Set.class))) {
+        out.visitMethodInsn(
+            Opcodes.INVOKESTATIC, result.getInternalName(), "of", "()" + result, true);
       } else if (result.getSort() == Type.OBJECT) {
         out.visitInsn(Opcodes.ACONST_NULL);
       } else if (result != Type.VOID_TYPE) {
@@ -205,7 +228,7 @@ final class Weaver {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String method, String descriptor, boolean isInterface) {
-      if (opcode == Opcodes.INVOKESPECIAL || type.equals(owner)) {
+      if (opcode == Opcodes.INVOKESPECIAL || type.equals(owner) || type.equals(SEEDED)) {
         boolean made = method.equals("<init>");
         String target = made ? CLASSES.getOrDefault(owner, owner) : owner;
         super.visitMethodInsn(opcode, target, method, descriptor, isInterface);
@@ -250,6 +273,7 @@ final class Weaver {
       boolean isStatic = called.getTag() == Opcodes.H_INVOKESTATIC;
       String target =
           called.getOwner().equals("java/nio/file/Files")
+                  || called.getOwner().equals("java/io/File")
               ? FILES
               : METHODS.get(called.getOwner() + "." + called.getName());
       if (target == null) {

@@ -1,21 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation.schedule;
 
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
@@ -71,6 +78,26 @@ public final class Woven {
     return future.get();
   }
 
+  public static boolean await(CountDownLatch latch, long time, TimeUnit unit) {
+    return holds(() -> latch.getCount() == 0, time, unit);
+  }
+
+  public static boolean tryAcquire(Semaphore permits) {
+    return permits.tryAcquire();
+  }
+
+  public static boolean tryAcquire(Semaphore permits, long time, TimeUnit unit) {
+    return holds(() -> permits.availablePermits() > 0, time, unit) && permits.tryAcquire();
+  }
+
+  public static Object poll(BlockingQueue<?> queue, long time, TimeUnit unit) {
+    return holds(() -> !queue.isEmpty(), time, unit) ? queue.poll() : null;
+  }
+
+  private static boolean holds(BooleanSupplier condition, long time, TimeUnit unit) {
+    return condition.getAsBoolean() || Scheduler.current().await(condition, unit.toNanos(time));
+  }
+
   public static void sleep(TimeUnit unit, long time) {
     Scheduler.current().await(() -> false, unit.toNanos(time));
   }
@@ -97,6 +124,10 @@ public final class Woven {
     return ThreadLocalRandom.current();
   }
 
+  public static long nextLong(SecureRandom random) {
+    return Scheduler.current().randomLong();
+  }
+
   public static long nextLong(ThreadLocalRandom random, long below) {
     return nextLong(random, 0, below);
   }
@@ -117,6 +148,10 @@ public final class Woven {
   /** The sets of the JDK's {@code Set.copyOf} have a different order in each JVM. */
   public static <T> Set<T> copyOf(Collection<T> elements) {
     return Collections.unmodifiableSet(new LinkedHashSet<>(elements));
+  }
+
+  public static <T> Collector<T, ?, Set<T>> toUnmodifiableSet() {
+    return Collectors.collectingAndThen(Collectors.<T>toList(), Woven::copyOf);
   }
 
   public static Logger getLogger(Class<?> name) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation.schedule;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
 import java.nio.file.LinkOption;
@@ -13,8 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Replaces {@link java.nio.file.Files} in woven classes. Other threads may run before each
- * operation.
+ * Replaces {@link java.nio.file.Files} and the methods of {@link File} in woven classes. Other
+ * threads may run before each operation.
  */
 public final class WovenFiles {
 
@@ -118,5 +120,46 @@ public final class WovenFiles {
       @Override
       public void close() {}
     };
+  }
+
+  public static Path createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
+    return run(
+        disk -> {
+          disk.createDirectory(path);
+          return path;
+        });
+  }
+
+  public static String readString(Path file) throws IOException {
+    return new String(readAllBytes(file), StandardCharsets.UTF_8);
+  }
+
+  public static boolean exists(File file) {
+    return exists(file.toPath());
+  }
+
+  public static long length(File file) {
+    try {
+      return run(disk -> disk.existing(file.toPath()).content().length);
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  public static boolean delete(File file) {
+    try {
+      return deleteIfExists(file.toPath());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Files have no times. */
+  public static long lastModified(File file) {
+    return 0;
+  }
+
+  public static long getUsableSpace(File file) {
+    return Long.MAX_VALUE;
   }
 }

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.simulation;
+
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+
+/** What must happen in the simulation of own storage. Otherwise, its success would mean little. */
+enum Covered {
+  SAVED_TYPING,
+  PATCH,
+  SAVED_SEGMENT,
+  SEGMENT_THAT_NEEDS_OLDER_ONES,
+  FOLD_OF_A_LONG_PATCH,
+  FOLD_FOR_A_REVISION,
+  FOLD_BY_LEADER,
+  REVISION,
+  DELETED_SEGMENT,
+  REPAIRED_DISK,
+  DROPPED_WRITES,
+  QUEUED_JOB,
+  FINISHED_JOB,
+  JOB_OF_A_FORMER_OWNER;
+
+  void count() {
+    Scheduler.current().count(name());
+  }
+}

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.simulation;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataSettings;
+import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
+import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
+import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.StorageFence;
+import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
+import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.rpc.RpcClients;
+import org.apache.zeppelin.clustering.rpc.RpcSockets;
+import org.apache.zeppelin.clustering.rpc.TestLimits;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.servers.ElapsedTime;
+import org.apache.zeppelin.clustering.servers.LeaderSessions;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ServerIdentity;
+import org.apache.zeppelin.clustering.servers.ServerSettings;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.apache.zeppelin.clustering.simulation.schedule.Machine;
+import org.apache.zeppelin.clustering.simulation.schedule.Network;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.simulation.schedule.Trace;
+
+/**
+ * What a simulated server has with either storage: metadata, a session, and the owners of notes.
+ */
+abstract class Member {
+
+  private static final String RELEASE = "simulated";
+  private static final int PORT = 6000;
+  private static final long IDLE_MILLIS = 10_000;
+
+  final LeaderSessions sessions;
+  final SimulatedMetadata metadata;
+  final Servers servers;
+  final RetryQueue retries;
+  final StorageFence fence;
+  final Peers peers;
+
+  private final Machine machine = Scheduler.here();
+  private OpenNotes openNotes;
+  private Function<RestCall, RestAnswer> handler;
+
+  /** Joins the log on the machine of the calling thread, as {@link SimulatedMetadata} describes. */
+  Member(SimulatedLog log, int format, Runnable stopped) {
+    String host = machine.name();
+    String id = host + ":" + PORT;
+    Network network = Scheduler.current().network();
+    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
+    sessions = new LeaderSessions(settings, (to, port) -> probe(network, to));
+    metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
+    ServerIdentity identity =
+        new ServerIdentity(id, host, PORT, PORT, machine.nanos(), List.of(), RELEASE, 1, 0);
+    servers =
+        new Servers(metadata, identity, settings, () -> new Load(1, 0, 1, 0), new ElapsedTime());
+    retries =
+        new RetryQueue(
+            MetadataSettings.builder()
+                .serverId(id)
+                .servers(List.of(id))
+                .storageDir(SimulatedFiles.ROOT)
+                .build(),
+            metadata::commit);
+    fence = new StorageFence(metadata);
+    peers =
+        new Peers(
+            metadata, new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime));
+  }
+
+  /** Call this once, with the server's Zeppelin. */
+  OpenNotes connect(LocalNotes notes, Function<RestCall, RestAnswer> calls) {
+    handler = calls;
+    openNotes =
+        new OpenNotes(
+            metadata,
+            servers,
+            peers,
+            notes,
+            fence,
+            new NoBrowsers(),
+            handler,
+            retries::submit,
+            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS, Long.MAX_VALUE),
+            RELEASE,
+            System::nanoTime);
+    return openNotes;
+  }
+
+  /** Answers other servers with these handlers, each under its interface. */
+  void serve(Map<Class<?>, Object> services) {
+    Scheduler.current().network().serve(machine.name(), machine, services);
+  }
+
+  private static Probe.Outcome probe(Network network, String host) {
+    Machine target = network.endpoint(host).machine();
+    Scheduler.current().step();
+    if (!network.connects(Scheduler.here(), target)) {
+      return Probe.Outcome.SILENT;
+    }
+    return network.refuses(target) ? Probe.Outcome.REFUSED : Probe.Outcome.ANSWERS;
+  }
+
+  void listChanged() {
+    openNotes.listChanged();
+  }
+
+  Machine machine() {
+    return machine;
+  }
+
+  /** Transfers the notes of this server to other owners. */
+  void giveAway() {
+    openNotes.giveAway(true);
+  }
+
+  /**
+   * Executes the action of a user of this server. Returns false if the user gets an error.
+   *
+   * @param method a constant of {@link SimulatedZeppelin} or {@link StorageZeppelin}
+   */
+  boolean call(String user, String noteId, String method, String argument) {
+    RestCall call = new RestCall(noteId, user, method, argument, ByteBuffer.allocate(0), RELEASE);
+    try {
+      Optional<RestAnswer> answer = openNotes.requests().forward(call);
+      return answer.orElseGet(() -> handler.apply(call)).getStatus() == SimulatedZeppelin.OK;
+    } catch (IOException e) {
+      return false;
+    } finally {
+      openNotes.requests().handled();
+    }
+  }
+
+  /** Executes an action that is not forwarded. Returns false if the user gets an error. */
+  boolean attempt(OwnerAction action) {
+    try {
+      action.run();
+      return true;
+    } catch (IOException | MetadataException e) {
+      Trace.say("error: " + e.getMessage());
+      return false;
+    } finally {
+      openNotes.requests().handled();
+    }
+  }
+
+  /** Creates no browsers: simulated users make only REST calls. */
+  private static final class NoBrowsers implements RemoteBrowser.Factory {
+    @Override
+    public RemoteBrowser open(String name, Consumer<String> out) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String error(String sentence) {
+      return sentence;
+    }
+  }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.simulation;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.rpc.NoteCalls;
+import org.apache.zeppelin.clustering.rpc.SegmentCalls;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.StorageSettings;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
+
+/**
+ * A server with own storage in the newest format, connected as in {@code ClusterServices}, {@code
+ * ClusterMember} and {@code OwnNotes}.
+ */
+final class StorageServer extends Member {
+
+  private static final long CALL_MILLIS = 10_000;
+  private static final int DISK_CALLS = 4;
+
+  final OwnStorage storage;
+  final OpenNotes notes;
+  final DelayedSaves delayed;
+  private final StorageZeppelin zeppelin;
+  private final ClusterTree tree;
+  private final StoragePromises promises;
+
+  /** Starts a server on the machine of the calling thread. */
+  StorageServer(SimulatedLog log, StoragePromises promises) {
+    super(log, Format.UNDERSTOOD, () -> Scheduler.current().broken("The metadata has stopped"));
+    this.promises = promises;
+    storage =
+        new OwnStorage(
+            PlantedDefects.in(metadata, promises::newest),
+            peers,
+            new StorageSettings(
+                true,
+                ServerDisks.directory(machine().name()),
+                0,
+                CALL_MILLIS,
+                DISK_CALLS,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                FileNames.PORTABLE));
+    TreeFollower follower =
+        new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
+    zeppelin = new StorageZeppelin(this, follower, promises);
+    notes = connect(zeppelin, zeppelin::handle);
+    delayed = new DelayedSaves(notes.owners(), zeppelin, DaemonThreads.pool("cluster-note-saves"));
+    tree =
+        new ClusterTree(
+            metadata, servers, peers, follower, notes, retries::submit, Integer.MAX_VALUE);
+
+    sessions.start(metadata);
+    metadata.watch(follower);
+    follower.follow();
+    notes.start();
+    serve(Map.of(NoteCalls.class, notes.rpc(), SegmentCalls.class, storage.rpc()));
+    storage.start();
+    delayed.start();
+    DaemonThreads.repeat(
+        DaemonThreads.scheduler("cluster-unsaved-notes"),
+        () -> storage.unsaved().saveAgain(notes.owners()::keeps, zeppelin::save),
+        1,
+        1,
+        TimeUnit.SECONDS);
+    servers.start();
+  }
+
+  void create(String noteId) throws IOException {
+    NoteText text = new NoteText();
+    text.paste(Patch.MAX_BYTES);
+    tree.add(noteId, "/" + noteId, session -> List.of(), () -> zeppelin.load(noteId, text));
+    zeppelin.save(noteId);
+  }
+
+  /** Reads a note from the storage, and checks the text. */
+  NoteText read(String noteId) throws IOException {
+    long applied = metadata.local().version(Keys.content(noteId));
+    byte[] text = storage.read(noteId);
+    promises.note(noteId).read(text, applied);
+    return NoteText.of(text);
+  }
+
+  /** Reads a revision from the storage, and checks the text. */
+  void read(String noteId, String revision) throws IOException {
+    promises.note(noteId).read(storage.read(noteId, revision), revision);
+  }
+
+  /** True if the server reports that its disk has all notes. */
+  boolean isComplete() {
+    return storage.state().isComplete();
+  }
+}
