@@ -167,7 +167,11 @@ final class ProgramScript {
         "run of a paragraph", ann.call(1, "POST", "/notebook/run/" + note + "/" + paragraph, null));
     if (release.equals(PRESENT)) {
       // These fields come with a later heartbeat. An earlier release may have them already.
-      awaitText("/cluster/status", "diskFree", "cpuSamples", "lastUse", "noteIds", "cpuUsed");
+      awaitText("/cluster/status", "diskFree", "cpuSamples", "lastUse", "noteIds");
+      ann.await(
+          "the load of the process",
+          () -> ann.get(1, "/cluster/status").getAsJsonObject().get("processes").toString(),
+          processes -> processes.contains("cpuUsed"));
     }
     for (String list : List.of("servers", "processes", "notes", "address", "nodes", "missing")) {
       rest("GET", "cluster/" + list, null);
