@@ -3,10 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
 public interface LocalRun {
@@ -50,16 +47,6 @@ public interface LocalRun {
 
   /** Like {@link #execute}, but asks the process for the result that another server requested. */
   Step recover(String paragraphId, RunControl control);
-
-  /**
-   * Saves the result of the last paragraph, if its save was postponed. If possible, the commands
-   * are part of the same request.
-   *
-   * @return their log index; empty if they were not committed, or if that is unknown
-   */
-  default OptionalLong saveResultWith(List<Command> commands) {
-    return OptionalLong.empty();
-  }
 
   /** Shows an error as the result of the paragraph. */
   void report(String paragraphId, String error);

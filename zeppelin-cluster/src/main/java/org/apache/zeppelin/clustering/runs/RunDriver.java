@@ -5,9 +5,7 @@ package org.apache.zeppelin.clustering.runs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -371,12 +369,8 @@ final class RunDriver implements RunControl {
     state.mark = mark.isEmpty() ? null : mark;
     state.certain = first;
     if (process != null) {
-      Long used = state.epochs.put(process.interpreterGroupId(), process.epoch());
+      state.epochs.put(process.interpreterGroupId(), process.epoch());
       state.managers.put(process.interpreterGroupId(), process.managerSession());
-      if (!Objects.equals(used, process.epoch())) {
-        // Other servers learn of a save later, but must know at once which processes a run uses.
-        local.saveResultWith(List.of());
-      }
     }
     if (!commitState()) {
       throw new IOException("The paragraph was not run: another server continues the run");
@@ -457,14 +451,7 @@ final class RunDriver implements RunControl {
   private boolean change(Supplier<List<Command>> commands) {
     while (!left()) {
       try {
-        List<Command> request = fenced(commands.get());
-        // The run must not move on before the result is saved.
-        OptionalLong withResult = local.saveResultWith(request);
-        if (withResult.isPresent()) {
-          version = withResult.getAsLong();
-          return true;
-        }
-        Result result = Blocking.await(metadata.commit(request));
+        Result result = Blocking.await(metadata.commit(fenced(commands.get())));
         if (result.getCode() == ResultCode.OK) {
           version = result.getIndex();
           return true;

@@ -43,7 +43,6 @@ final class NoteCommitter {
   private final Metadata metadata;
   private final SegmentReplication replication;
   private final NoteTextCache recent;
-  private final ExtraCommands extra = new ExtraCommands();
 
   /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
@@ -60,10 +59,6 @@ final class NoteCommitter {
     this.metadata = metadata;
     this.replication = replication;
     this.recent = recent;
-  }
-
-  ExtraCommands extra() {
-    return extra;
   }
 
   /** Returns the id of the next segment. */
@@ -178,7 +173,7 @@ final class NoteCommitter {
     List<Command> commands = new ArrayList<>(save.commands());
     commands.addAll(with);
     doubtful.add(noteId);
-    Result result = extra.commit(metadata, noteId, commands);
+    Result result = Blocking.await(metadata.commit(commands));
     save.committed(result);
     if (result.getCode() == ResultCode.OK || save.step() == NoteSave.Step.NOT_OWNER) {
       // Earlier requests require another version of the pointer, or a claim that has ended.

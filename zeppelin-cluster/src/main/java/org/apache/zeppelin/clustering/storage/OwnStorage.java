@@ -80,7 +80,6 @@ public final class OwnStorage implements AutoCloseable {
   private final StorageDuties duties;
   private final SegmentScrub scrub;
   private final PatchFolding folding;
-  private final ExtraCommands extra;
   private final Optional<NoteExport> copies;
   private final NoteSource source;
   private final NoteBackup backup;
@@ -124,7 +123,6 @@ public final class OwnStorage implements AutoCloseable {
         new SegmentReplication(metadata.serverId(), disk, transfer, System::nanoTime);
     NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
     this.committer = new NoteCommitter(metadata, replication, recent);
-    this.extra = committer.extra();
     this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);
     this.revisions =
         new NoteRevisions(metadata, disk, transfer, texts, committer, System::currentTimeMillis);
@@ -286,11 +284,6 @@ public final class OwnStorage implements AutoCloseable {
   /** False until a new cluster can save notes, and while it would be one without the old notes. */
   public boolean isUsable() {
     return !importRefused && metadata.local().get(Keys.NOTE_STORE).isPresent();
-  }
-
-  /** Adds commands to the request of a save. */
-  public ExtraCommands extra() {
-    return extra;
   }
 
   /** The notes whose last save has failed. */

@@ -16,7 +16,6 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
-import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -103,7 +102,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final OpenNotes openNotes;
   private final DelayedSaves delayedSaves;
   private final RequestSaves saves;
-  private final PostponedSaves postponedSaves;
+
   private final BackupSaves backupSaves;
   private final MemberAccess access;
   private final ScheduledNotes cron;
@@ -224,7 +223,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     tree.connect(peers, openNotes, gateways.storages.files(), storage);
     this.delayedSaves =
         new DelayedSaves(openNotes.owners(), localNotes, DaemonThreads.pool("cluster-note-saves"));
-    this.postponedSaves = new PostponedSaves(delayedSaves, browsers::hold);
     this.pageTurns =
         new PageTurns(
             localNotes::inMemory,
@@ -565,11 +563,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
 
   RequestSaves saves() {
     return saves;
-  }
-
-  @Override
-  public PostponedSaves postponedSaves() {
-    return postponedSaves;
   }
 
   BackupSaves backupSaves() {

@@ -6,14 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
-import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
-import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -93,23 +90,11 @@ final class NoteGateway implements ClusterNotes {
     OwnerAction publish = member.cron().saveBegins(note);
     Runnable settle = member.delayedSaves().saveBegins(noteId);
     // Before the receipt, which lets other threads save the note.
-    Optional<JobRecord> job = member.paragraphJobs().record(note);
+    member.paragraphJobs().record(note);
     Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
     Runnable recorded = member.pageTurns().saveBegins(note);
-    boolean repeatable =
-        job.filter(added -> added.kind() == JobRecord.Kind.DISPLAY).isPresent()
-            && member.saves().paragraphToRun(noteId).isPresent();
     member.saves().saveBegins(noteId, () -> NoteState.of(note));
-    BooleanSupplier postpones =
-        () -> {
-          boolean later = postpones(member.postponedSaves(), note, repeatable);
-          if (later) {
-            recorded.run();
-            member.saves().savePostponed();
-          }
-          return later;
-        };
-    boolean written = saving.call(() -> actions().save(note, subject, postpones));
+    boolean written = saving.call(() -> actions().save(note, subject));
     member.saves().saveSucceeded(noteId);
     member.search().saved(noteId);
     if (written) {
@@ -119,13 +104,6 @@ final class NoteGateway implements ClusterNotes {
       member.localNotes().users().written(note);
       publish.run();
     }
-  }
-
-  /** A page repeats a job that the saved note does not record, so that must do no harm. */
-  private static boolean postpones(PostponedSaves saves, Note note, boolean repeatable) {
-    // Zeppelin sends a personalised paragraph also to the other pages of its user.
-    return !note.isPersonalizedMode()
-        && (saves.postpones(note.getId()) || (repeatable && saves.postpone(note.getId())));
   }
 
   @Override

@@ -189,8 +189,6 @@ final class ParagraphRuns implements ClusterRuns {
           InterpreterResult.Code.ERROR, "The run was cancelled before it began");
     }
     paragraph.begin(shown, job.get().record());
-    // In case the last paragraph of this thread has ended without a save.
-    member.get().postponedSaves().forbid();
     InterpreterResult result = null;
     try {
       do {

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +46,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
@@ -264,38 +262,6 @@ public class RunCoordinatorTest {
     servers.get(0).resume(note);
     TestNodes.await("the end of the run", () -> !ended.isEmpty());
     return ended.get(0);
-  }
-
-  /** The second save commits the position, but its answer is lost. */
-  @Test
-  public void aRunMovesOnOnlyWithOrAfterTheSaveOfItsLastResult() throws Exception {
-    Paragraphs paragraphs =
-        new Paragraphs(3) {
-          private String unsaved;
-
-          @Override
-          Step result(String id) {
-            unsaved = id;
-            return Step.DONE;
-          }
-
-          @Override
-          public OptionalLong saveResultWith(List<Command> commands) {
-            String saved = unsaved;
-            unsaved = null;
-            if (saved == null) {
-              return OptionalLong.empty();
-            }
-            Result result = Blocking.await(NODES.get(0).metadata.commit(commands));
-            sent.add("saved " + saved + " " + result.getCode());
-            return saved.equals("p1") ? OptionalLong.empty() : OptionalLong.of(result.getIndex());
-          }
-        };
-
-    assertEquals(Run.Outcome.SUCCEEDED, run(paragraphs).orElseThrow().outcome());
-
-    assertEquals(List.of("p0", "saved p0 OK", "p1", "saved p1 OK", "p2", "saved p2 OK"), sent);
-    assertEquals(1, servers.get(0).history(note).size());
   }
 
   @Test

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,9 +18,7 @@ import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
-import org.apache.zeppelin.clustering.notes.forwarding.OutputBacklog;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -51,7 +48,6 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
   private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
-  private final HeldMessages held = new HeldMessages(new OutputBacklog());
 
   /** The connections for which this server is opening a note. */
   private final Set<NotebookSocket> opening = Collections.synchronizedSet(new HashSet<>());
@@ -203,19 +199,12 @@ public final class Browsers implements RemoteBrowser.Factory {
             .count();
   }
 
-  /** See {@link PostponedSaves.Pages}. */
-  public void hold(String noteId, CompletableFuture<Boolean> until) {
-    connections(noteId).forEach(socket -> held.hold(socket, until));
-  }
-
   /** Lets the scripts of a note's pages, on all servers, fetch what they lack. */
   public void outdated(String noteId) {
     connections(noteId).forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.REOPEN));
   }
 
-  /**
-   * Called before each message to a browser. Returns true if it is sent later, in parts or never.
-   */
+  /** Called before each message to a browser. Returns true if it is sent in parts, or never. */
   public boolean holds(NotebookSocket socket, String text) {
     if (links.isSending()) {
       return false;
@@ -226,7 +215,6 @@ public final class Browsers implements RemoteBrowser.Factory {
     }
     return (opening.contains(socket)
             && BrowserMessage.operationOf(text).equals("PARAGRAPH_APPEND_OUTPUT"))
-        || held.holds(socket, text)
         || links.rewrites(socket, text);
   }
 

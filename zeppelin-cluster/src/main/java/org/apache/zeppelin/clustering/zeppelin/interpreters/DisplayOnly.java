@@ -9,7 +9,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
  * Recognizes interpreters that execute no code and connect to nothing. They need no credentials,
  * and the next owner of a note may run their paragraphs again. Any thread may call.
  */
-@TouchesZeppelin("run a paragraph without code before its commit")
+@TouchesZeppelin("recognize paragraphs without code")
 public final class DisplayOnly {
   private static final Set<String> CLASSES =
       Set.of(

@@ -150,15 +150,13 @@ public final class Jobs {
   }
 
   /** Call this before each save. Adds the job that the calling thread's request starts, if any. */
-  public Optional<JobRecord> record(Note note) {
+  public void record(Note note) {
     Request request = requests.get();
-    if (request == null || request.create == null) {
-      return Optional.empty();
+    if (request != null && request.create != null) {
+      Function<Note, ParagraphJob> create = request.create;
+      request.create = null;
+      request.job = create.apply(note);
     }
-    Function<Note, ParagraphJob> create = request.create;
-    request.create = null;
-    request.job = create.apply(note);
-    return Optional.of(request.job.record());
   }
 
   /** Replaces {@code Paragraph.execute}. Returns false if a blocking job has not finished. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
@@ -106,19 +105,13 @@ public final class TreeActions {
     }
   }
 
-  public void save(Note note, AuthenticationInfo user) throws IOException {
-    save(note, user, () -> false);
-  }
-
   /**
    * Writes a note. Zeppelin would do that under one lock for all notes.
    *
-   * @param postpones true if the note is written later; asked only with own storage
    * @return whether the note was written
    */
-  public boolean save(Note note, AuthenticationInfo user, BooleanSupplier postpones)
-      throws IOException {
-    if (!local.save(note, user) || (files.isEmpty() && postpones.getAsBoolean())) {
+  public boolean save(Note note, AuthenticationInfo user) throws IOException {
+    if (!local.save(note, user)) {
       return false;
     }
     if (files.isEmpty()) {

@@ -24,7 +24,6 @@ import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.RunCode;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.ParagraphState;
@@ -534,11 +533,6 @@ final class ZeppelinRun implements LocalRun {
       texts.add(Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed"));
     }
     return texts;
-  }
-
-  @Override
-  public OptionalLong saveResultWith(List<Command> commands) {
-    return runs.savePostponed(note.getId(), commands);
   }
 
   @Override

@@ -33,11 +33,9 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.notes.PostponedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -87,8 +85,6 @@ public final class ZeppelinRuns implements LocalRuns {
     DelayedSaves delayedSaves();
 
     Jobs paragraphJobs();
-
-    PostponedSaves postponedSaves();
 
     Recovery recovery();
 
@@ -559,31 +555,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Called when the calling thread has the result of a paragraph. */
   public void returned(ParagraphJob job) {
-    Optional<ZeppelinRun.Execution> execution = executionOf(job);
-    if (execution.isPresent()) {
-      // This thread saves the result next. The next commit of the run can include that.
-      member.postponedSaves().allow(job.shown().getNote().getId());
-      execution.get().returned();
-    }
-  }
-
-  /** See {@link LocalRun#saveResultWith}. */
-  OptionalLong savePostponed(String noteId, List<Command> commands) {
-    DelayedSaves saves = member.delayedSaves();
-    if (!saves.hasPostponed(noteId)) {
-      return OptionalLong.empty();
-    }
-    try {
-      return services
-          .storage()
-          .orElseThrow()
-          .extra()
-          .commitWith(noteId, commands, () -> saves.flush(noteId));
-    } catch (IOException | RuntimeException e) {
-      // As in Zeppelin, the run goes on. The save is repeated.
-      LOGGER.warn("Result of a paragraph not saved note={}", noteId, e);
-      return OptionalLong.empty();
-    }
+    executionOf(job).ifPresent(ZeppelinRun.Execution::returned);
   }
 
   /**
