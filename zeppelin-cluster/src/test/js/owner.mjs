@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model of the server's side: PageTurns, PageLedger, and Zeppelin's handling of a message. */
+/* A model of the server's side: PageTurn, PageLedger, and Zeppelin's handling of a message. */
 
 import assert from 'node:assert/strict';
 import {applyPatch, digest, signsIn} from './script.mjs';

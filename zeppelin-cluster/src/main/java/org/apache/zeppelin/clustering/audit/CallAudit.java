@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.hooks.ClusterAudit;
-import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 
 /**

@@ -70,8 +70,7 @@ public final class OwnStorage implements AutoCloseable {
   private final SegmentTransfer transfer;
   private final SegmentService service;
   private final SegmentReplication replication;
-  private final SaveCoalescer writes = new SaveCoalescer();
-  private final UnsavedNotes unsaved = new UnsavedNotes();
+  private final NoteMonitors writes = new NoteMonitors();
   private final NoteCommitter committer;
   private final NoteTexts texts;
   private final NoteRevisions revisions;
@@ -184,28 +183,17 @@ public final class OwnStorage implements AutoCloseable {
   }
 
   /**
-   * Saves a note that this server has claimed. When this method returns, the text, or a later one
-   * of the same source, is on the disks of a majority of the servers. Saves of the same note that
-   * wait for each other share one write.
+   * Saves a note that this server has claimed. When this method returns, the text is on the disks
+   * of a majority of the servers.
    *
    * @param claim log index of the claim
-   * @param source the object from which the text is made
+   * @param text asked for when no other write of the note is in progress
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
-  public void save(String noteId, long claim, Object source, Text text) throws IOException {
-    writes.write(
-        noteId,
-        source,
-        () ->
-            unsaved.record(
-                noteId,
-                () ->
-                    texts.save(
-                        noteId,
-                        claim,
-                        ofDraft(noteId),
-                        text.get(),
-                        folding.admits(noteId, claim))));
+  public void save(String noteId, long claim, Text text) throws IOException {
+    synchronized (writes.of(noteId)) {
+      texts.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
+    }
   }
 
   private List<Command> ofDraft(String noteId) {
@@ -286,11 +274,6 @@ public final class OwnStorage implements AutoCloseable {
     return !importRefused && metadata.local().get(Keys.NOTE_STORE).isPresent();
   }
 
-  /** The notes whose last save has failed. */
-  public UnsavedNotes unsaved() {
-    return unsaved;
-  }
-
   /**
    * Reads the text of a note in UTF-8. The caller must not change the bytes. If a part is on no
    * disk, this returns the newest whole state, with a first paragraph that says so.
@@ -327,15 +310,14 @@ public final class OwnStorage implements AutoCloseable {
    */
   public Optional<StoredRevision> checkpoint(
       String noteId, long claim, String message, Optional<String> author) throws IOException {
-    List<StoredRevision> added = new ArrayList<>();
     StoredRevision name = revisions.name(message);
     List<Command> with =
         mirror.isPresent() && author.isPresent()
             ? List.of(GitMirror.author(name.getId(), author.get()))
             : List.of();
-    writes.write(
-        noteId, added, () -> revisions.add(noteId, claim, name, with).ifPresent(added::add));
-    return added.stream().findFirst();
+    synchronized (writes.of(noteId)) {
+      return revisions.add(noteId, claim, name, with);
+    }
   }
 
   /**
@@ -349,13 +331,10 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void importRevision(String noteId, long claim, StoredRevision name, byte[] text)
       throws IOException {
-    writes.write(
-        noteId,
-        name,
-        () -> {
-          texts.save(noteId, claim, List.of(), text, false);
-          revisions.add(noteId, claim, name, List.of());
-        });
+    synchronized (writes.of(noteId)) {
+      texts.save(noteId, claim, List.of(), text, false);
+      revisions.add(noteId, claim, name, List.of());
+    }
   }
 
   /** The revisions of a note, the newest last. */

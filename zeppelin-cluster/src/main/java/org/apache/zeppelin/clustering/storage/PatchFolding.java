@@ -38,7 +38,7 @@ final class PatchFolding {
 
   private final Metadata metadata;
   private final NoteTexts texts;
-  private final SaveCoalescer writes;
+  private final NoteMonitors writes;
 
   /**
    * The claims under which this object has saved, by note id. A claim in the metadata can be from
@@ -58,7 +58,7 @@ final class PatchFolding {
   private MetadataView seen;
   private volatile boolean full;
 
-  PatchFolding(Metadata metadata, NoteTexts texts, SaveCoalescer writes) {
+  PatchFolding(Metadata metadata, NoteTexts texts, NoteMonitors writes) {
     this.metadata = metadata;
     this.texts = texts;
     this.writes = writes;
@@ -122,19 +122,15 @@ final class PatchFolding {
 
   private boolean fold(String noteId, long claim) {
     try {
-      writes.write(
-          noteId,
-          this,
-          () -> {
-            if (metadata.local().version(Keys.note(noteId)) != claim) {
-              // The refusal would make NoteCommitter forget a save in transit under the new claim.
-              return;
-            }
-            CommittedNote last = texts.last(noteId, false);
-            if (last.hasPatch()) {
-              texts.fold(noteId, claim, last);
-            }
-          });
+      synchronized (writes.of(noteId)) {
+        // A refusal would make NoteCommitter forget a save in transit under a new claim.
+        if (metadata.local().version(Keys.note(noteId)) == claim) {
+          CommittedNote last = texts.last(noteId, false);
+          if (last.hasPatch()) {
+            texts.fold(noteId, claim, last);
+          }
+        }
+      }
       failed.remove(noteId);
       return true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {

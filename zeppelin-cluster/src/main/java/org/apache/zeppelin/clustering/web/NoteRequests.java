@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
-import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 
 /**
  * Finds the note of a call to Zeppelin's REST API and the right that the call needs.

@@ -14,11 +14,12 @@ import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteReport;
-import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -46,13 +47,12 @@ import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -78,7 +78,8 @@ import org.apache.zeppelin.user.AuthenticationInfo;
  * Creates, starts and closes everything that needs Zeppelin's notebook and interpreter settings.
  */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
-final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
+final class ClusterMember
+    implements FileImport.Member, ZeppelinRuns.Member, RequestContexts.Server {
 
   private static final long LAST_SAVES_MILLIS = 5_000;
 
@@ -90,7 +91,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final MemberTree tree;
 
   private final PageLinks pageLinks;
-  private final PageTurns pageTurns;
+
   private final Browsers browsers;
   private final IdleNotices idleNotices;
   private final ParagraphNotices paragraphNotices;
@@ -100,8 +101,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   private final Recovery recovery;
   private final ZeppelinNotes localNotes;
   private final OpenNotes openNotes;
-  private final DelayedSaves delayedSaves;
-  private final RequestSaves saves;
+  private final NoteSaver saver;
+  private final RequestContexts contexts;
 
   private final BackupSaves backupSaves;
   private final MemberAccess access;
@@ -187,7 +188,7 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
             this::notebookServer,
             noteId -> {
-              followSchedule(noteId);
+              wasRead(noteId);
               return search().claimed(noteId);
             },
             noteRuns.coordinator(),
@@ -220,26 +221,14 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             settings.notes(),
             services.releaseInCalls(),
             System::nanoTime);
-    tree.connect(peers, openNotes, gateways.storages.files(), storage);
-    this.delayedSaves =
-        new DelayedSaves(openNotes.owners(), localNotes, DaemonThreads.pool("cluster-note-saves"));
-    this.pageTurns =
-        new PageTurns(
-            localNotes::inMemory,
-            openNotes.owners(),
-            delayedSaves,
-            () -> services.servers().session().isPresent(),
-            browsers::outdated);
-    this.saves =
-        new RequestSaves(
-            openNotes.owners(),
-            localNotes,
-            delayedSaves,
-            noteId -> zeppelin.withNote(known, noteId, false, NoteState::of),
-            this::followSchedule);
+
+    this.saver =
+        new NoteSaver(openNotes.owners(), localNotes, DaemonThreads.pool("cluster-note-saves"));
+    this.contexts = new RequestContexts(openNotes.owners(), localNotes, saver, this);
+    tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
     this.backupSaves =
         new BackupSaves(
-            services.metadata(), peers, delayedSaves, settings.notes(), services.releaseInCalls());
+            services.metadata(), peers, saver, settings.notes(), services.releaseInCalls());
     this.warming =
         new Warming(
             services,
@@ -274,9 +263,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
             openNotes.requests(),
             new MessageGate(gateways.rights, services.metadata(), known, zeppelin),
             subscriptions,
-            saves,
+            contexts,
             pageLinks,
-            pageTurns,
             gateways.audit.messages(),
             socket -> {
               interpreters.live().opened(socket);
@@ -343,8 +331,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     interpreters.plain().start();
     interpreters.checkPorts();
     openNotes.start();
-    openNotes.followPages(new MemberMoves(services, localNotes, delayedSaves, pageTurns));
-    delayedSaves.start();
+    openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts));
+    saver.start();
     access.start();
     cron.start();
     noteRuns.coordinator().start();
@@ -370,14 +358,31 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     services.openSession();
   }
 
-  private void followSchedule(String noteId) {
+  @Override
+  public Optional<LoadedNote> loaded(String noteId) throws IOException {
+    return localNotes.inMemory(noteId).map(ZeppelinNote::new);
+  }
+
+  @Override
+  public boolean hasSession() {
+    return services.servers().session().isPresent();
+  }
+
+  @Override
+  public void pagesOutdated(String noteId) {
+    browsers.outdated(noteId);
+  }
+
+  /** A save publishes a schedule that has come from the storage. */
+  @Override
+  public void wasRead(String noteId) {
     if (cron.needsSave(noteId)) {
-      delayedSaves.changed(noteId);
+      saver.changed(noteId);
     }
   }
 
   private PageLinks.State stateForPages() {
-    if (services.servers().session().isEmpty()) {
+    if (!hasSession()) {
       return PageLinks.State.CUT;
     }
     return services.unready().isPresent() ? PageLinks.State.LEAVING : PageLinks.State.READY;
@@ -496,8 +501,8 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     draining.close();
     openNotes.leave();
     // For the notes that were not released in time.
-    delayedSaves.flushAll(LAST_SAVES_MILLIS);
-    delayedSaves.close();
+    saver.flushAll(LAST_SAVES_MILLIS);
+    saver.close();
     search.close();
     jobs.close();
     cron.close();
@@ -543,10 +548,6 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
     return paragraphNotices;
   }
 
-  PageTurns pageTurns() {
-    return pageTurns;
-  }
-
   MessageRouter messages() {
     return messages;
   }
@@ -557,12 +558,12 @@ final class ClusterMember implements FileImport.Member, ZeppelinRuns.Member {
   }
 
   @Override
-  public DelayedSaves delayedSaves() {
-    return delayedSaves;
+  public NoteSaver saver() {
+    return saver;
   }
 
-  RequestSaves saves() {
-    return saves;
+  RequestContexts contexts() {
+    return contexts;
   }
 
   BackupSaves backupSaves() {

@@ -137,7 +137,10 @@ public final class ClusterModule implements Cluster {
   @Override
   public void answers(Message message) {
     gateways.audit.messages().answered(String.valueOf(message.op));
-    joined.present().ifPresent(member -> member.pageTurns().answered(String.valueOf(message.op)));
+    joined
+        .present()
+        .ifPresent(
+            member -> member.contexts().current().turn().answered(String.valueOf(message.op)));
   }
 
   @Override

@@ -205,7 +205,7 @@ final class Gateways implements AutoCloseable {
             path -> joined.await().tree().local().noteAt(path),
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
-            () -> joined.present().map(ClusterMember::saves),
+            () -> joined.present().map(ClusterMember::contexts),
             user -> logins().roles(user),
             () -> services.unready().isEmpty());
     this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);

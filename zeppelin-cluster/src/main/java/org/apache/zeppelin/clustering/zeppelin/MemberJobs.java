@@ -71,7 +71,7 @@ final class MemberJobs implements JobServer {
   @Override
   public void save(Note note) throws IOException {
     changed(note);
-    member.get().delayedSaves().flush(note.getId());
+    member.get().saver().flush(note.getId());
     if (note.isRemoved() || !member.get().openNotes().owners().keeps(note.getId())) {
       throw new IOException("The note has left this server");
     }
@@ -79,7 +79,7 @@ final class MemberJobs implements JobServer {
 
   @Override
   public void changed(Note note) {
-    member.get().delayedSaves().changed(note.getId());
+    member.get().saver().changed(note.getId());
   }
 
   @Override

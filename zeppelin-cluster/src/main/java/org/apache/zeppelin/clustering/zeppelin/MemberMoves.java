@@ -3,24 +3,25 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.MoveHost;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 
 /** Connects the moves of notes with this server's health, notes and pages. */
 final class MemberMoves implements MoveHost {
   private final ClusterServices services;
   private final ZeppelinNotes notes;
-  private final DelayedSaves saves;
-  private final PageTurns turns;
+  private final NoteSaver saver;
+  private final RequestContexts contexts;
 
-  MemberMoves(ClusterServices services, ZeppelinNotes notes, DelayedSaves saves, PageTurns turns) {
+  MemberMoves(
+      ClusterServices services, ZeppelinNotes notes, NoteSaver saver, RequestContexts contexts) {
     this.services = services;
     this.notes = notes;
-    this.saves = saves;
-    this.turns = turns;
+    this.saver = saver;
+    this.contexts = contexts;
   }
 
   @Override
@@ -37,16 +38,16 @@ final class MemberMoves implements MoveHost {
 
   @Override
   public boolean isPortable(String noteId) throws IOException {
-    return !saves.has(noteId) && notes.isPortable(noteId);
+    return !saver.isUnsaved(noteId) && notes.isPortable(noteId);
   }
 
   @Override
   public String rounds(String noteId) throws IOException {
-    return turns.rounds(noteId);
+    return contexts.rounds(noteId);
   }
 
   @Override
   public void continueRounds(String noteId, String rounds) throws IOException {
-    turns.continueRounds(noteId, rounds);
+    contexts.continueRounds(noteId, rounds);
   }
 }

@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
@@ -94,7 +95,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   /** Creates the classes that need the owners of notes. */
-  void connect(Peers peers, OpenNotes openNotes, FileStore store, NotebookRepo storage) {
+  void connect(
+      Peers peers, OpenNotes openNotes, NoteSaver saver, FileStore store, NotebookRepo storage) {
     files =
         listing.map(
             each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
@@ -107,7 +109,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
             openNotes,
             services.retries()::submit,
             services.settings().maxNotes());
-    actions = new TreeActions(local, tree, files, storage, this);
+    actions = new TreeActions(local, tree, files, storage, saver, this);
   }
 
   private void soon(Runnable work) {

@@ -9,13 +9,14 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
-import org.apache.zeppelin.clustering.notes.Change;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
-import org.apache.zeppelin.clustering.notes.Requester;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
-import org.apache.zeppelin.clustering.zeppelin.notes.NoteState;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
@@ -53,8 +54,7 @@ final class NoteGateway implements ClusterNotes {
         || joined
             .present()
             .filter(member -> member.openNotes().owners().keeps(noteId))
-            .filter(
-                member -> member.delayedSaves().has(noteId) || !member.localNotes().idle(noteId))
+            .filter(member -> member.saver().isUnsaved(noteId) || !member.localNotes().idle(noteId))
             .isEmpty();
   }
 
@@ -83,24 +83,20 @@ final class NoteGateway implements ClusterNotes {
   public void saveNote(Note note, AuthenticationInfo subject) throws IOException {
     ClusterMember member = joined.await();
     String noteId = note.getId();
-    if (member.saves().requester().filter(login -> login.change() == Change.REVISION).isPresent()
+    RequestContext request = member.contexts().current();
+    if (request.requester().filter(login -> login.change() == Change.REVISION).isPresent()
         && member.localNotes().inMemory(noteId).orElse(null) != note) {
       configures(note, note.getConfig());
     }
     OwnerAction publish = member.cron().saveBegins(note);
-    Runnable settle = member.delayedSaves().saveBegins(noteId);
     // Before the receipt, which lets other threads save the note.
     member.paragraphJobs().record(note);
     Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
-    Runnable recorded = member.pageTurns().saveBegins(note);
-    member.saves().saveBegins(noteId, () -> NoteState.of(note));
-    boolean written = saving.call(() -> actions().save(note, subject));
-    member.saves().saveSucceeded(noteId);
-    member.search().saved(noteId);
-    if (written) {
-      recorded.run();
+    Runnable succeeded = request.saveBegins(new ZeppelinNote(note));
+    if (saving.call(() -> actions().save(note, subject))) {
+      succeeded.run();
       jobsSaved.ifPresent(Runnable::run);
-      settle.run();
+      member.search().saved(noteId);
       member.localNotes().users().written(note);
       publish.run();
     }
@@ -108,7 +104,8 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public void configures(Note note, Map<String, Object> config) throws IOException {
-    Optional<Requester> login = joined.present().flatMap(each -> each.saves().requester());
+    Optional<Requester> login =
+        joined.present().flatMap(each -> each.contexts().current().requester());
     if (login.isPresent() && CONFIGURING.contains(login.get().change())) {
       ClusterMember member = joined.await();
       Optional<Note> present = member.localNotes().inMemory(login.get().noteId());
@@ -118,12 +115,18 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public boolean servesScript() {
-    return joined.present().map(member -> member.pageTurns().isMarked()).orElse(false);
+    return joined
+        .present()
+        .map(member -> member.contexts().current().turn().isActive())
+        .orElse(false);
   }
 
   @Override
   public Runnable serializes(Note note) {
-    return joined.present().map(member -> member.pageTurns().serializes(note)).orElse(() -> {});
+    return joined
+        .present()
+        .map(member -> member.contexts().serializes(new ZeppelinNote(note)))
+        .orElse(() -> {});
   }
 
   @Override

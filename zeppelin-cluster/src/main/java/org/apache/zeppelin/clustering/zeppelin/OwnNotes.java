@@ -13,7 +13,6 @@ import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -34,13 +33,10 @@ import org.apache.zeppelin.notebook.repo.NotebookRepo;
 @TouchesZeppelin("replace the storage of notes")
 final class OwnNotes {
 
-  private static final long RETRY_MILLIS = 1_000;
-
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-unsaved-notes");
   private final ScheduledExecutorService watcher = DaemonThreads.scheduler("cluster-former-notes");
   private volatile OwnNotebookRepo repo;
   private volatile GitHistory history = new GitHistory(Optional.empty(), StandardCharsets.UTF_8);
@@ -78,26 +74,17 @@ final class OwnNotes {
               services.storage().get(),
               zeppelin,
               storages.get(0),
-              () -> member.get().openNotes().writer());
+              () -> member.get().openNotes().writer(),
+              () -> member.get().saver());
       storages.clear();
       storages.add(repo.forZeppelin());
     }
   }
 
-  /**
-   * Starts to import the notes of the former storage, and to repeat saves that have failed. Call
-   * this when this server has joined.
-   */
+  /** Starts to import the notes of the former storage. Call this when this server has joined. */
   void joined() {
     if (repo != null) {
       ClusterMember joined = member.get();
-      OwnStorage storage = services.storage().get();
-      Runnable saveAgain =
-          () ->
-              storage
-                  .unsaved()
-                  .saveAgain(joined.openNotes().owners()::keeps, joined.localNotes()::save);
-      DaemonThreads.repeat(timer, saveAgain, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
       Optional<Path> directory = services.settings().storage().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
@@ -144,6 +131,5 @@ final class OwnNotes {
 
   void close() {
     watcher.shutdownNow();
-    timer.shutdownNow();
   }
 }

@@ -18,7 +18,9 @@ import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
-import org.apache.zeppelin.clustering.notes.RequestSaves;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
@@ -127,12 +129,21 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean aborts(Paragraph aborted) {
     Note note = aborted.getNote();
-    RequestSaves requests = member.get().saves();
+    Optional<Requester> canceller =
+        member
+            .get()
+            .contexts()
+            .current()
+            .requester()
+            .filter(
+                login ->
+                    login.change() == Change.RUN
+                        && note != null
+                        && login.noteId().equals(note.getId()));
     try {
-      if (note != null && !note.isRemoved() && requests.controlsRun(note.getId())) {
+      if (canceller.isPresent() && !note.isRemoved()) {
         // Zeppelin aborts the shared paragraph also in personalised mode.
-        Paragraph own =
-            aborted.getUserParagraphMap().get(requests.requester().orElseThrow().user());
+        Paragraph own = aborted.getUserParagraphMap().get(canceller.get().user());
         if (own != null && !Jobs.recordsOf(own).isEmpty()) {
           own.abort();
           return true;
@@ -168,7 +179,8 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public Closeable answers() {
-    return jobs.answers(() -> member.get().saves().resultSaved());
+    return jobs.answers(
+        () -> member.get().contexts().current().afterSave(RequestContext.AfterSave.NOTHING));
   }
 
   @Override

@@ -9,7 +9,7 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
 /**
  * A note in the memory of its owner. All writes of the simulation enter the production classes
- * here, in the order of calls that {@code NoteGateway}, {@code PageTurns} and {@code
+ * here, in the order of calls that {@code NoteGateway}, {@code PageTurn} and {@code
  * OwnNotebookRepo} have.
  */
 final class OpenNote {
@@ -33,15 +33,18 @@ final class OpenNote {
 
   /** Returns when the note is saved. */
   void save() throws IOException {
-    Runnable settle = server.delayed.saveBegins(id);
     Runnable jobsSaved = jobs.saveBegins();
-    server
-        .notes
-        .writer()
-        .write(
-            id, (session, claim) -> server.storage.save(id, claim, this, () -> serialize(claim)));
+    server.saver.save(
+        id,
+        this,
+        () ->
+            server
+                .notes
+                .writer()
+                .write(
+                    id,
+                    (session, claim) -> server.storage.save(id, claim, () -> serialize(claim))));
     jobsSaved.run();
-    settle.run();
   }
 
   private byte[] serialize(long claim) throws IOException {
@@ -56,8 +59,8 @@ final class OpenNote {
 
   /** Saves the note in the background. The receipt runs if a page would be told of success. */
   void saveLater(Runnable receipt) {
-    server.delayed.changed(id);
-    server.delayed.whenSaved(
+    server.saver.changed(id);
+    server.saver.whenSaved(
         id,
         kept -> {
           if (kept && isOwned()) {
@@ -68,7 +71,7 @@ final class OpenNote {
 
   /** Adds a revision, unless the last one has the same text. */
   void revise(Consumer<StoredRevision> added) throws IOException {
-    server.delayed.flush(id);
+    server.saver.flush(id);
     server
         .notes
         .writer()

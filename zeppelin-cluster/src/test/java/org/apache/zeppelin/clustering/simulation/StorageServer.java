@@ -5,13 +5,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
@@ -33,7 +32,7 @@ final class StorageServer extends Member {
 
   final OwnStorage storage;
   final OpenNotes notes;
-  final DelayedSaves delayed;
+  final NoteSaver saver;
   private final StorageZeppelin zeppelin;
   private final ClusterTree tree;
   private final StoragePromises promises;
@@ -60,7 +59,7 @@ final class StorageServer extends Member {
         new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
     zeppelin = new StorageZeppelin(this, follower, promises);
     notes = connect(zeppelin, zeppelin::handle);
-    delayed = new DelayedSaves(notes.owners(), zeppelin, DaemonThreads.pool("cluster-note-saves"));
+    saver = new NoteSaver(notes.owners(), zeppelin, DaemonThreads.pool("cluster-note-saves"));
     tree =
         new ClusterTree(
             metadata, servers, peers, follower, notes, retries::submit, Integer.MAX_VALUE);
@@ -71,13 +70,7 @@ final class StorageServer extends Member {
     notes.start();
     serve(Map.of(NoteCalls.class, notes.rpc(), SegmentCalls.class, storage.rpc()));
     storage.start();
-    delayed.start();
-    DaemonThreads.repeat(
-        DaemonThreads.scheduler("cluster-unsaved-notes"),
-        () -> storage.unsaved().saveAgain(notes.owners()::keeps, zeppelin::save),
-        1,
-        1,
-        TimeUnit.SECONDS);
+    saver.start();
     servers.start();
   }
 

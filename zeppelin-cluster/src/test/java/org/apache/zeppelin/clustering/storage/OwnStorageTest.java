@@ -139,7 +139,7 @@ public class OwnStorageTest {
 
   private void save(int server, long claim, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    storages.get(server).save(NOTE, claim, text, () -> bytes);
+    storages.get(server).save(NOTE, claim, () -> bytes);
   }
 
   private void change(TreeCommand change) {
@@ -159,7 +159,7 @@ public class OwnStorageTest {
       String other = "2BBBBBBB" + i;
       List<Command> put = List.of(Commands.put(Keys.note(other), "s0"));
       long owned = Blocking.await(nodes.get(0).metadata.commit(put)).getIndex();
-      storages.get(0).save(other, owned, other, () -> bytes);
+      storages.get(0).save(other, owned, () -> bytes);
     }
   }
 
@@ -456,7 +456,7 @@ public class OwnStorageTest {
     byte[] text = new byte[11 << 20];
     new Random(1).nextBytes(text);
     long claim = claim(0);
-    storages.get(0).save(NOTE, claim, text, () -> text);
+    storages.get(0).save(NOTE, claim, () -> text);
     for (int server = 0; server < 3; server++) {
       assertArrayEquals(text, storages.get(server).read(NOTE));
     }

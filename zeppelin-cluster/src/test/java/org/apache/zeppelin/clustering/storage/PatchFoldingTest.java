@@ -55,7 +55,7 @@ public class PatchFoldingTest {
     NoteTextCache recent = new NoteTextCache(1 << 20);
     NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
     texts = new NoteTexts(metadata, servers.disk(), servers.transfer(), committer, recent);
-    folding = new PatchFolding(metadata, texts, new SaveCoalescer());
+    folding = new PatchFolding(metadata, texts, new NoteMonitors());
     log.commit(Commands.raise(5, "former"));
     log.useOwnStorage();
     log.claim(NOTE);
@@ -225,7 +225,7 @@ public class PatchFoldingTest {
     log.remove(Keys.note(NOTE));
     NoteTexts failing = mock(NoteTexts.class, delegatesTo(texts));
     doThrow(new OutOfMemoryError("of the test")).when(failing).last("large", false);
-    folding = new PatchFolding(metadata, failing, new SaveCoalescer());
+    folding = new PatchFolding(metadata, failing, new NoteMonitors());
     folding.run();
     assertFolds();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.Right;
-import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.junit.Test;
 
 public class NoteRequestsTest {

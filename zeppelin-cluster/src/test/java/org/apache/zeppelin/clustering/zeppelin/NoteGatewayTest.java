@@ -40,7 +40,7 @@ public class NoteGatewayTest {
     NoteGateway notes =
         new NoteGateway(mock(ZeppelinRelease.class), mock(ThreadFlag.class), joined);
     assertTrue(notes.mayReload("note"));
-    when(member.delayedSaves().has("note")).thenReturn(true);
+    when(member.saver().isUnsaved("note")).thenReturn(true);
     assertFalse(notes.mayReload("note"));
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -29,15 +29,15 @@ public final class BackupSaves {
 
   private final Metadata metadata;
   private final Peers peers;
-  private final DelayedSaves delayed;
+  private final NoteSaver saver;
   private final long waitMillis;
   private final String release;
 
   public BackupSaves(
-      Metadata metadata, Peers peers, DelayedSaves delayed, NoteSettings settings, String release) {
+      Metadata metadata, Peers peers, NoteSaver saver, NoteSettings settings, String release) {
     this.metadata = metadata;
     this.peers = peers;
-    this.delayed = delayed;
+    this.saver = saver;
     this.waitMillis = settings.handlingMillis;
     this.release = release;
   }
@@ -57,7 +57,7 @@ public final class BackupSaves {
 
   private void flush(String server, String noteId) {
     if (server.equals(metadata.serverId())) {
-      delayed.flushAll(waitMillis);
+      saver.flushAll(waitMillis);
       return;
     }
     RestCall call =
@@ -74,7 +74,7 @@ public final class BackupSaves {
     if (!call.getPath().equals(PATH)) {
       return zeppelin.apply(call);
     }
-    delayed.flushAll(waitMillis);
+    saver.flushAll(waitMillis);
     return new RestAnswer(200, ByteBuffer.allocate(0));
   }
 }

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.notes.saves.Mark;
 import org.apache.zeppelin.clustering.web.JsonDepth;
-import org.apache.zeppelin.clustering.zeppelin.pages.Mark;
 
 /**
  * The operation, sender and note ids of a browser's message. Reads them without storing the rest,

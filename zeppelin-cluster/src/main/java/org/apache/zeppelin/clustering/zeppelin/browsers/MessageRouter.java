@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -10,14 +11,17 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.notes.Change;
-import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.PageTurn;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext.AfterSave;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
-import org.apache.zeppelin.clustering.zeppelin.pages.PageTurns;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -34,6 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class MessageRouter {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(MessageRouter.class);
+  private static final Map<String, AfterSave> AFTER_SAVE =
+      Map.of("COMMIT_PARAGRAPH", AfterSave.NOTHING, "RUN_PARAGRAPH", AfterSave.RUNS);
 
   private final ZeppelinConfiguration configuration;
   private final Function<MessageHead, Optional<TicketContainer.Entry>> tickets;
@@ -41,10 +47,9 @@ public final class MessageRouter {
   private final UserRequests requests;
   private final MessageGate gate;
   private final Subscriptions subscriptions;
-  private final RequestSaves saves;
+  private final RequestContexts contexts;
 
   private final PageLinks links;
-  private final PageTurns turns;
   private final MessageAudit audit;
   private final Consumer<NotebookSocket> opened;
   private final Function<Set<String>, Optional<String>> lateList;
@@ -65,9 +70,8 @@ public final class MessageRouter {
       UserRequests requests,
       MessageGate gate,
       Subscriptions subscriptions,
-      RequestSaves saves,
+      RequestContexts contexts,
       PageLinks links,
-      PageTurns turns,
       MessageAudit audit,
       Consumer<NotebookSocket> opened,
       Function<Set<String>, Optional<String>> lateList) {
@@ -78,10 +82,9 @@ public final class MessageRouter {
     this.requests = requests;
     this.gate = gate;
     this.subscriptions = subscriptions;
-    this.saves = saves;
+    this.contexts = contexts;
 
     this.links = links;
-    this.turns = turns;
     this.audit = audit;
     this.opened = opened;
   }
@@ -102,9 +105,8 @@ public final class MessageRouter {
     Optional<String> own = admitted(receiver, socket, text);
     if (own.isEmpty()) {
       requests.handled();
-      turns.discard();
+      contexts.end();
       audit.discard();
-      saves.discard();
       browsers.handled(requests, socket);
       showChange();
     }
@@ -112,6 +114,7 @@ public final class MessageRouter {
   }
 
   private Optional<String> admitted(NotebookServer receiver, NotebookSocket socket, String text) {
+    PageTurn turn = contexts.begin().turn();
     try {
       MessageHead head = MessageHead.of(text);
       if (!head.readable()) {
@@ -123,12 +126,16 @@ public final class MessageRouter {
       if (Operation.of(head.operation()).filter(Operation::opensNote).isPresent()) {
         links.opens(socket, head.mark().isPresent(), head.data("known").orElse(""));
       }
-      if (!turns.begin(head.mark(), head.operation(), out -> ZeppelinBrowser.send(socket, out))) {
+      if (head.mark().isPresent()
+          && !turn.begin(
+              head.mark().get(),
+              head.operation(),
+              head.seen().orElse(""),
+              out -> ZeppelinBrowser.send(socket, out))) {
         return Optional.empty();
       }
-      head.seen().ifPresent(turns::hasSeen);
       if (head.beats().filter(beats -> links.isOverdue(socket, beats)).isPresent()) {
-        turns.again();
+        turn.again();
         return Optional.empty();
       }
       Optional<TicketContainer.Entry> sender =
@@ -136,7 +143,7 @@ public final class MessageRouter {
       if (sender.isEmpty()) {
         audit.notLoggedIn(
             head.operation(), head.principal().orElse(null), head.data("noteId").orElse(null));
-        turns.refused("Your login has ended");
+        turn.refused("Your login has ended");
         // Zeppelin refuses and logs the message itself.
         return Optional.of(BrowserMessage.withoutTicket(text, head));
       }
@@ -182,7 +189,7 @@ public final class MessageRouter {
     }
     Routing routing = operation.routing();
     if (routing == Routing.NONE) {
-      saves.begin();
+      contexts.current().mayAddNote();
       return Optional.of(message.forZeppelin());
     }
     if (routing == Routing.FOLDER) {
@@ -211,13 +218,15 @@ public final class MessageRouter {
       if (!hasTurn(message, routing, noteId)) {
         return Optional.empty();
       }
-      saves.begin(
-          noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles);
+      RequestContext request = contexts.current();
+      request.admit(
+          new Requester(
+              noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles));
+      request.afterSave(AFTER_SAVE.getOrDefault(operation.name(), AfterSave.UNKNOWN));
       if (operation.opensNote()) {
         browsers.opens(message.socket);
         browsers.of(message.socket).ifPresent(browser -> requests.opensHere(browser, noteId));
       }
-      planSaves(message.head);
       return Optional.of(admitted);
     } catch (NotPermittedException e) {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
@@ -225,17 +234,15 @@ public final class MessageRouter {
     }
   }
 
-  private void planSaves(MessageHead head) {
-    if (head.operation().equals("COMMIT_PARAGRAPH")) {
-      saves.endsWithSave();
-    } else if (head.operation().equals("RUN_PARAGRAPH")) {
-      head.data("id").ifPresent(saves::runsParagraph);
-    }
-  }
-
   private boolean hasTurn(Incoming message, Routing routing, String noteId) throws IOException {
-    return turns.admit(
-        noteId, message.sender.getPrincipal(), message.head.data("id"), routing == Routing.VIEWED);
+    return contexts
+        .current()
+        .turn()
+        .admit(
+            noteId,
+            message.sender.getPrincipal(),
+            message.head.data("id"),
+            routing == Routing.VIEWED);
   }
 
   private static String folder(Operation operation, String text) throws IOException {
@@ -287,11 +294,12 @@ public final class MessageRouter {
 
   private void refuse(NotebookSocket socket, Exception reason) {
     String sentence = reason.getMessage() == null ? reason.toString() : reason.getMessage();
+    PageTurn turn = contexts.current().turn();
     if (reason instanceof NotPermittedException) {
       LOGGER.info("Message refused browser={} reason={}", socket, sentence);
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
-      turns.refused(sentence);
-    } else if (turns.failed(sentence)) {
+      turn.refused(sentence);
+    } else if (turn.failed(sentence)) {
       LOGGER.info("Message not handled, the page keeps it browser={} reason={}", socket, sentence);
     } else {
       LOGGER.warn("Message not handled browser={}", socket, reason);
@@ -303,9 +311,9 @@ public final class MessageRouter {
   public void handled(NotebookSocket socket, String text) {
     try {
       complete(socket, text);
-      turns.end();
+      contexts.current().turn().done();
     } finally {
-      turns.discard();
+      contexts.end();
     }
   }
 
@@ -338,15 +346,15 @@ public final class MessageRouter {
   }
 
   private void save(NotebookSocket socket) {
-    if (saves.hasFailed()) {
+    RequestContext request = contexts.current();
+    if (request.hasFailed()) {
       // Zeppelin has reported the failure, and another attempt would take as long.
-      saves.discard();
       audit.outcome(Outcome.UNKNOWN);
-      turns.failed("The note cannot be saved");
+      request.turn().failed("The note cannot be saved");
       return;
     }
     try {
-      saves.complete(turns.executed().orElse(author(socket)));
+      request.complete(author(socket));
     } catch (IOException e) {
       // The save is repeated later.
       audit.outcome(Outcome.UNKNOWN);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.Right;
-import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 
 /**
  * An operation that browsers may send, with the notes that it refers to, the right that it needs

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.notes.Requester;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 
 /** Decides as whom a schedule runs. The maps are configurations of notes. */
 final class ScheduleUser {

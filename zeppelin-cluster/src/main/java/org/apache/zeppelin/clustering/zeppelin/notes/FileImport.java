@@ -24,8 +24,8 @@ import org.apache.zeppelin.clustering.imports.NoteSchedule;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
@@ -72,7 +72,7 @@ public final class FileImport implements ClusterActions.Import {
 
     ZeppelinNotes localNotes();
 
-    DelayedSaves delayedSaves();
+    NoteSaver saver();
 
     Permission defaultPermission(AuthenticationInfo user);
 
@@ -263,7 +263,7 @@ public final class FileImport implements ClusterActions.Import {
 
   private void replace(RestCall call) throws IOException {
     String noteId = call.getNoteId();
-    member.delayedSaves().flush(noteId);
+    member.saver().flush(noteId);
     member.localNotes().save(noteId);
     Note former = zeppelin.withNote(notes, noteId, false, note -> note);
     String text = new String(call.getBody(), UTF_8);

@@ -23,6 +23,7 @@ import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
@@ -47,6 +48,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   private final ZeppelinRelease zeppelin;
   private final NotebookRepo former;
   private final Supplier<NoteWriter> writer;
+  private final Supplier<NoteSaver> saver;
 
   /**
    * @param former the storage that Zeppelin's settings name
@@ -56,11 +58,13 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       OwnStorage storage,
       ZeppelinRelease zeppelin,
       NotebookRepo former,
-      Supplier<NoteWriter> writer) {
+      Supplier<NoteWriter> writer,
+      Supplier<NoteSaver> saver) {
     this.storage = storage;
     this.zeppelin = zeppelin;
     this.former = former;
     this.writer = writer;
+    this.saver = saver;
   }
 
   /** The storage that Zeppelin's settings name. */
@@ -199,7 +203,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     Note note = get(noteId, notePath, revId, subject);
     // The hook of this method sets the user of a restored schedule.
     note.setConfig(note.getConfig());
-    save(note, subject);
+    saver.get().save(noteId, note, () -> save(note, subject));
     return note;
   }
 
@@ -212,7 +216,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         note.getId(),
         (session, claim) -> {
           try {
-            storage.save(note.getId(), claim, note, () -> text(note));
+            storage.save(note.getId(), claim, () -> text(note));
           } catch (IOException e) {
             throw new IOException(
                 "Note "

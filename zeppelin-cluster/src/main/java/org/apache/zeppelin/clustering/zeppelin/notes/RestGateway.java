@@ -16,10 +16,12 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.notes.Change;
-import org.apache.zeppelin.clustering.notes.RequestSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -51,7 +53,7 @@ public final class RestGateway implements ClusterRest {
   private final Function<String, Optional<String>> ids;
   private final NoteRights rights;
   private final Runnable handled;
-  private final Supplier<Optional<RequestSaves>> saves;
+  private final Supplier<Optional<RequestContexts>> contexts;
   private final Function<String, Set<String>> roles;
   private final ClientSessions sessions;
   private final BooleanSupplier ready;
@@ -69,7 +71,7 @@ public final class RestGateway implements ClusterRest {
    * @param runs also waits until this server has joined
    * @param ids finds the id of a note by its path; also waits until this server has joined
    * @param handled called when the calling thread has handled a call
-   * @param saves empty until this server has joined
+   * @param contexts empty until this server has joined
    * @param roles returns the current roles of a user
    * @param ready whether load balancers should send users to this server; must not block
    */
@@ -81,7 +83,7 @@ public final class RestGateway implements ClusterRest {
       Function<String, Optional<String>> ids,
       NoteRights rights,
       Runnable handled,
-      Supplier<Optional<RequestSaves>> saves,
+      Supplier<Optional<RequestContexts>> contexts,
       Function<String, Set<String>> roles,
       BooleanSupplier ready) {
     this.ready = ready;
@@ -90,7 +92,7 @@ public final class RestGateway implements ClusterRest {
     this.ids = ids;
     this.rights = rights;
     this.handled = handled;
-    this.saves = saves;
+    this.contexts = contexts;
     this.answers = answers;
     this.notes = notes;
     this.runs = runs;
@@ -127,16 +129,16 @@ public final class RestGateway implements ClusterRest {
     if (NoteRequests.addsNote(method, path)) {
       // Waits until this server has joined, as adding the note would.
       notes.get();
-      saves.get().ifPresent(RequestSaves::begin);
+      contexts.get().ifPresent(all -> all.begin().mayAddNote());
     }
   }
 
   @Override
   public Answer saveChanges() {
-    Optional<RequestSaves> present = saves.get();
+    Optional<RequestContexts> present = contexts.get();
     try {
       if (present.isPresent()) {
-        present.get().complete(sentence -> {});
+        present.get().current().complete(sentence -> {});
       }
       return null;
     } catch (IOException e) {
@@ -151,13 +153,13 @@ public final class RestGateway implements ClusterRest {
    */
   @Override
   public int sentStatus(int status) {
-    return status == 503 && ready.getAsBoolean() && saves.get().isPresent() ? 500 : status;
+    return status == 503 && ready.getAsBoolean() && contexts.get().isPresent() ? 500 : status;
   }
 
   @Override
   public void handled() {
     endUnownedRead();
-    saves.get().ifPresent(RequestSaves::discard);
+    contexts.get().ifPresent(RequestContexts::end);
     handled.run();
   }
 
@@ -205,15 +207,17 @@ public final class RestGateway implements ClusterRest {
       return null;
     }
     Answer denied = asker.hasToLogIn() ? denial(call, noteId.get(), asker) : null;
-    Optional<RequestSaves> present = saves.get();
+    Optional<RequestContexts> present = contexts.get();
     if (denied != null || present.isEmpty()) {
       return denied;
     }
     try {
       Change change = NoteRequests.change(call.method(), call.path());
-      present.get().begin(noteId.get(), change, call.user(), asker::roles);
-      NoteRequests.awaitedParagraph(call.method(), call.path())
-          .ifPresent(present.get()::runsParagraph);
+      RequestContext request = present.get().begin();
+      request.admit(new Requester(noteId.get(), change, call.user(), asker::roles));
+      if (NoteRequests.awaitedParagraph(call.method(), call.path()).isPresent()) {
+        request.afterSave(RequestContext.AfterSave.RUNS);
+      }
       if (NoteRequests.stopsRun(call.method(), call.path())) {
         // Zeppelin aborts only paragraphs, and would miss a run between two of them.
         runs.get().cancelPresent(noteId.get());

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.TreeRefusedException;
@@ -47,6 +48,7 @@ public final class TreeActions {
   private final ClusterTree tree;
   private final Optional<SharedFiles> files;
   private final NotebookRepo storage;
+  private final NoteSaver saver;
   private final Member member;
 
   /** The other parts of this server. */
@@ -75,11 +77,13 @@ public final class TreeActions {
       ClusterTree tree,
       Optional<SharedFiles> files,
       NotebookRepo storage,
+      NoteSaver saver,
       Member member) {
     this.local = local;
     this.tree = tree;
     this.files = files;
     this.storage = storage;
+    this.saver = saver;
     this.member = member;
   }
 
@@ -114,9 +118,14 @@ public final class TreeActions {
     if (!local.save(note, user)) {
       return false;
     }
+    saver.save(note.getId(), note, () -> write(note, user));
+    return true;
+  }
+
+  private void write(Note note, AuthenticationInfo user) throws IOException {
     if (files.isEmpty()) {
       storage.save(note, user);
-      return true;
+      return;
     }
     // Most storages name the file by the path in memory, which follows the tree at any time.
     boolean byPlace = files.get().store().areFenced();
@@ -133,7 +142,6 @@ public final class TreeActions {
       LOGGER.debug("Note was moved during its save note={}", note.getId());
     }
     files.get().written(note.getId());
-    return true;
   }
 
   public void moveNote(String noteId, String to, AuthenticationInfo user) throws IOException {

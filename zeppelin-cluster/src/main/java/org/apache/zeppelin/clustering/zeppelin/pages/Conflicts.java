@@ -8,6 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.notes.saves.TextDigest;
 
 /** Keeps code from running in which a page has saved two versions of a line; see conflicts.js. */
 public final class Conflicts {

@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.HashSet;
 import java.util.Set;
+import org.apache.zeppelin.clustering.notes.saves.TextDigest;
 
 /** Leaves the code and the results that a page already has out of a message with its note. */
 final class KnownTexts {

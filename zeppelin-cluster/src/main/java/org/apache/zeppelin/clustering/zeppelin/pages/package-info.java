@@ -2,8 +2,7 @@
 /**
  * The server's side of the script that carries a page over restarts and failures.
  *
- * <p>{@link PageLinks} works on the server that a page is connected to, and {@link PageTurns} on
- * the one that handles a message. {@link PageLedger} decides which changes a note accepts.
- * docs/design/pages.md describes the protocol.
+ * <p>{@link PageLinks} works on the server that a page is connected to. The package {@code
+ * notes.saves} admits its changes on the owner. docs/design/pages.md describes the protocol.
  */
 package org.apache.zeppelin.clustering.zeppelin.pages;

@@ -34,9 +34,9 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
@@ -82,7 +82,7 @@ public final class ZeppelinRuns implements LocalRuns {
   public interface Member {
     OpenNotes openNotes();
 
-    DelayedSaves delayedSaves();
+    NoteSaver saver();
 
     Jobs paragraphJobs();
 
@@ -664,7 +664,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Saves the note a moment later. */
   void changed(Note note) {
-    member.delayedSaves().changed(note.getId());
+    member.saver().changed(note.getId());
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import javax.ws.rs.HttpMethod;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.audit.AuditRule;
-import org.apache.zeppelin.clustering.notes.Change;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.rest.NotebookRestApi;

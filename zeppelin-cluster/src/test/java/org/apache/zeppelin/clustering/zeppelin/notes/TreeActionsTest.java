@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -37,9 +38,11 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
@@ -128,7 +131,15 @@ public class TreeActionsTest {
     ClusterTree tree =
         new ClusterTree(
             metadata, servers, mock(Peers.class), follower, openNotes, retrying, MAX_NOTES);
-    actions = new TreeActions(local, tree, Optional.of(files), storage, member);
+    actions =
+        new TreeActions(
+            local,
+            tree,
+            Optional.of(files),
+            storage,
+            new NoteSaver(
+                mock(NoteOwners.class), mock(LocalNotes.class), mock(ExecutorService.class)),
+            member);
   }
 
   @After

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.notes.saves.Mark;
+import org.apache.zeppelin.clustering.notes.saves.TextDigest;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.junit.After;
 import org.junit.Before;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.pages;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
  * Identifies a text as {@code digest} in text.js does. It is no cryptographic hash, because a
  * browser offers those only asynchronously and with https.
  */
-final class TextDigest {
+public final class TextDigest {
   private TextDigest() {}
 
-  static String of(String text) {
+  public static String of(String text) {
     int first = 0;
     int second = 0;
     for (int i = 0; i < text.length(); i++) {

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.pages;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * What a page had seen when it sent a change, apart from the text. The field {@code clusterSeen} is
  * either "late", or has digests: of the title, and {@code NAME=VALUE} for each form with a text.
  */
 final class Seen {
-  static final Seen ANYTHING = new Seen("");
 
   private final List<String> parts;
 
@@ -30,7 +28,7 @@ final class Seen {
 
   /** Whether the change would overwrite a title or a form value that the page has not seen. */
   boolean misses(String title, Map<String, Object> values) {
-    return !parts.contains(TextDigest.of(Objects.toString(title, "")))
+    return !parts.contains(TextDigest.of(title))
         || values.entrySet().stream().anyMatch(this::misses);
   }
 

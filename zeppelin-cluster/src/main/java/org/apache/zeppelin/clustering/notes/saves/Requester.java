@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.notes;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import java.util.Set;
 import java.util.function.Supplier;

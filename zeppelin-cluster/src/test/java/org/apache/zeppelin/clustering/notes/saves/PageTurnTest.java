@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.pages;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -13,7 +13,6 @@ import static org.mockito.Mockito.when;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.notes.DelayedSaves;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.junit.After;
@@ -33,31 +32,32 @@ import org.junit.Test;
 import org.mockito.ArgumentCaptor;
 
 /** Handles messages as the router does, with a storage that keeps only what was saved. */
-public class PageTurnsTest {
+public class PageTurnTest {
   private static final String ID = "NOTE";
 
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
   private final ExecutorService savers = mock(ExecutorService.class);
-  private final DelayedSaves saves = new DelayedSaves(owners, notes, savers);
+  private final NoteSaver saves = new NoteSaver(owners, notes, savers);
   private final List<String> receipts = new CopyOnWriteArrayList<>();
   private Map<String, Object> stored = Map.of();
-  private final List<String> outdated = new ArrayList<>();
   private Note note;
   private boolean session = true;
   private String user = "ann";
-  private final PageTurns turns =
-      new PageTurns(id -> Optional.of(note), owners, saves, () -> session, outdated::add);
+  private final RequestContexts.Server server = mock(RequestContexts.Server.class);
+  private final RequestContexts contexts = new RequestContexts(owners, notes, saves, server);
 
   @Before
   public void own() throws IOException {
     when(owners.owns(ID)).thenReturn(true);
     when(owners.keeps(ID)).thenReturn(true);
     when(notes.listed(ID)).thenReturn(true);
+    when(server.hasSession()).thenAnswer(call -> session);
+    when(server.loaded(ID)).thenAnswer(call -> Optional.of(new ZeppelinNote(note)));
     doAnswer(
             call -> {
-              Runnable recorded = turns.saveBegins(note);
-              stored = Map.copyOf(note.getInfo());
+              Runnable recorded = turn().saveBegins(new ZeppelinNote(note));
+              saves.save(ID, note, () -> stored = Map.copyOf(note.getInfo()));
               recorded.run();
               return null;
             })
@@ -84,10 +84,21 @@ public class PageTurnsTest {
     when(paragraph.getIntpText()).thenReturn("python");
   }
 
+  private PageTurn turn() {
+    return contexts.current().turn();
+  }
+
   private boolean admit(String operation, String mark) throws IOException {
+    return admit(operation, mark, "");
+  }
+
+  private boolean admit(String operation, String mark, String seen) throws IOException {
     receipts.clear();
-    return turns.begin(Mark.parse(mark), operation, receipts::add)
-        && turns.admit(ID, user, Optional.of("p"), true);
+    PageTurn turn = contexts.begin().turn();
+    return Mark.parse(mark)
+            .map(marked -> turn.begin(marked, operation, seen, receipts::add))
+            .orElse(true)
+        && turn.admit(ID, user, Optional.of("p"), true);
   }
 
   private List<String> told(String field) {
@@ -102,15 +113,15 @@ public class PageTurnsTest {
   private int open(int round) throws IOException {
     assertTrue(admit("GET_NOTE", "open page " + round + " " + round));
     int saved = Integer.parseInt(told("saved").get(0));
-    turns.end();
+    turn().done();
     return saved;
   }
 
   private void type(String mark) throws IOException {
     assertTrue(admit("PATCH_PARAGRAPH", mark));
-    turns.executed();
+    turn().executed();
     saves.changed(ID);
-    turns.end();
+    turn().done();
   }
 
   @Test
@@ -165,15 +176,13 @@ public class PageTurnsTest {
   @Test
   public void titleAndFormValuesThatThePageHasNotSeenAreDetected() {
     Seen seen = new Seen(TextDigest.of("") + " " + TextDigest.of("n") + "=" + TextDigest.of("1"));
-    assertFalse(seen.misses(null, Map.of("n", "1", "added by a run", "2")));
+    assertFalse(seen.misses("", Map.of("n", "1", "added by a run", "2")));
     assertTrue(seen.misses("title", Map.of("n", "1")));
     assertTrue(seen.misses("", Map.of("n", "2")));
   }
 
   private boolean commitLate(String mark) throws IOException {
-    turns.begin(Mark.parse(mark), "COMMIT_PARAGRAPH", receipts::add);
-    turns.hasSeen("late");
-    return turns.admit(ID, user, Optional.of("p"), true);
+    return admit("COMMIT_PARAGRAPH", mark, "late");
   }
 
   @Test
@@ -211,21 +220,21 @@ public class PageTurnsTest {
   @Test
   public void runWhoseSaveFailsIsSentAgain() throws IOException {
     assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
-    turns.saveBegins(note);
-    assertTrue(turns.failed("disk full"));
+    turn().saveBegins(new ZeppelinNote(note));
+    assertTrue(turn().failed("disk full"));
     assertEquals("the save may have been committed", List.of("failed"), told("outcome"));
-    assertEquals(List.of(ID), outdated);
+    verify(server).pagesOutdated(ID);
     assertEquals(0, open(3));
-    assertFalse("the text of the run is only in memory", saves.has(ID));
+    assertFalse("the text of the run is only in memory", saves.isUnsaved(ID));
   }
 
   @Test
   public void runIsSentAgainIfOnlyItsFailureIsSaved() throws IOException {
     assertTrue(admit("RUN_PARAGRAPH", "change page 1 2"));
-    turns.saveBegins(note);
+    turn().saveBegins(new ZeppelinNote(note));
     notes.save(ID);
-    turns.executed();
-    turns.end();
+    turn().executed();
+    turn().done();
     assertEquals(List.of("failed"), told("outcome"));
     assertEquals(0, open(3));
   }
@@ -250,7 +259,7 @@ public class PageTurnsTest {
 
   @Test
   public void changeWaitsWhileTheNoteIsSerialized() throws Exception {
-    Runnable end = turns.serializes(note);
+    Runnable end = contexts.serializes(new ZeppelinNote(note));
     FutureTask<Boolean> change =
         new FutureTask<>(() -> admit("PATCH_PARAGRAPH", "change page 1 2"));
     Thread thread = new Thread(change);
@@ -275,9 +284,9 @@ public class PageTurnsTest {
     for (String outcome : List.of("refused", "failed")) {
       assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 2"));
       session = outcome.equals("refused");
-      turns.answered("AUTH_INFO");
-      turns.executed();
-      turns.end();
+      turn().answered("AUTH_INFO");
+      turn().executed();
+      turn().done();
       assertEquals(List.of(outcome), told("outcome"));
     }
   }
@@ -299,7 +308,7 @@ public class PageTurnsTest {
     }
     saves.flush(ID);
     assertEquals(
-        PageLedger.SAVED_PAGES, stored.get(PageTurns.RECEIPTS).toString().split(" ").length);
+        PageLedger.SAVED_PAGES, stored.get("clusterReceipts").toString().split(" ").length);
     changeOwner();
     assertEquals(2, open(3));
   }
@@ -308,7 +317,7 @@ public class PageTurnsTest {
   public void otherClientsGetNoReceipts() throws IOException {
     session = false;
     assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 99999999999999999999"));
-    assertFalse(turns.failed("no majority"));
+    assertFalse(turn().failed("no majority"));
     assertEquals(List.of(), receipts);
   }
 
@@ -317,9 +326,9 @@ public class PageTurnsTest {
     open(2);
     type("change page 2 3");
     saves.flush(ID);
-    String rounds = turns.rounds(ID);
+    String rounds = contexts.rounds(ID);
     changeOwner();
-    turns.continueRounds(ID, rounds);
+    contexts.continueRounds(ID, rounds);
 
     assertFalse(admit("PATCH_PARAGRAPH", "change page 1 4"));
     assertFalse(admit("PATCH_PARAGRAPH", "change page 2 3"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.notes;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -7,6 +7,8 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import com.google.common.util.concurrent.MoreExecutors;
@@ -16,26 +18,31 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Requests with the saves that follow them, at once or at a tick of {@link DelayedSaves}. */
-public class RequestSavesTest {
+/** Requests with the saves that follow them, at once or at a tick of {@link NoteSaver}. */
+public class RequestContextTest {
 
   private static final String NOTE = "note";
   private static final int MINUTE_TICKS = 240;
 
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
-  private final DelayedSaves delayed =
-      new DelayedSaves(owners, notes, MoreExecutors.newDirectExecutorService());
+  private final NoteSaver saver =
+      new NoteSaver(owners, notes, MoreExecutors.newDirectExecutorService());
   private final List<String> stored = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private String text = "";
-  private final List<String> readNotes = new ArrayList<>();
-  private final RequestSaves saves =
-      new RequestSaves(owners, notes, delayed, noteId -> text, readNotes::add);
+  private final LoadedNote note = mock(LoadedNote.class);
+  private final RequestContexts.Server server = mock(RequestContexts.Server.class);
+  private final RequestContexts contexts = new RequestContexts(owners, notes, saver, server);
   private OwnerAction duringSave = () -> {};
   private int attempts;
 
@@ -44,27 +51,36 @@ public class RequestSavesTest {
     when(owners.owns(NOTE)).thenReturn(true);
     when(owners.keeps(NOTE)).thenReturn(true);
     when(notes.listed(NOTE)).thenReturn(true);
+    when(note.id()).thenReturn(NOTE);
+    when(note.state()).thenAnswer(call -> text);
+    when(server.loaded(NOTE)).thenReturn(Optional.of(note));
     doAnswer(call -> save()).when(notes).save(NOTE);
   }
 
   @After
   public void close() {
-    delayed.close();
+    saver.close();
   }
 
   private boolean save() throws IOException {
-    attempts++;
-    saves.saveBegins(NOTE, () -> text);
-    String written = text;
-    duringSave.run();
-    saves.saveSucceeded(NOTE);
-    return stored.add(written);
+    Runnable succeeded = contexts.current().saveBegins(note);
+    saver.save(
+        NOTE,
+        note,
+        () -> {
+          attempts++;
+          String written = text;
+          duringSave.run();
+          stored.add(written);
+        });
+    succeeded.run();
+    return true;
   }
 
   private void request(Change change, OwnerAction zeppelin) throws IOException {
-    saves.begin(NOTE, change, "ann", Set::of);
+    contexts.begin().admit(new Requester(NOTE, change, "ann", Set::of));
     zeppelin.run();
-    saves.complete(errors::add);
+    contexts.current().complete(errors::add);
   }
 
   private void type(String more) throws IOException {
@@ -73,7 +89,7 @@ public class RequestSavesTest {
 
   private void ticks(int count) {
     for (int i = 0; i < count; i++) {
-      delayed.tick();
+      saver.tick();
     }
   }
 
@@ -122,10 +138,10 @@ public class RequestSavesTest {
 
   @Test
   public void aNewNoteIsSavedAsItIsAtTheEnd() throws IOException {
-    saves.begin();
+    contexts.begin().mayAddNote();
     save();
     text = "paragraphs";
-    saves.complete(errors::add);
+    contexts.current().complete(errors::add);
     assertEquals(List.of("", "paragraphs"), stored);
   }
 
@@ -142,9 +158,9 @@ public class RequestSavesTest {
     type("a");
     type("b");
     assertEquals(List.of(), stored);
-    assertTrue(delayed.has(NOTE));
+    assertTrue(saver.isUnsaved(NOTE));
     ticks(1);
-    assertFalse(delayed.has(NOTE));
+    assertFalse(saver.isUnsaved(NOTE));
     ticks(1);
     assertEquals(List.of("ab"), stored);
   }
@@ -169,7 +185,7 @@ public class RequestSavesTest {
     type("a");
     request(Change.REVISION, () -> assertEquals(List.of("a"), stored));
     type("b");
-    delayed.flushAll(Long.MAX_VALUE);
+    saver.flushAll(Long.MAX_VALUE);
     assertEquals(List.of("a", "ab"), stored);
   }
 
@@ -195,7 +211,7 @@ public class RequestSavesTest {
         IOException.class,
         () -> request(Change.NOTE, () -> assertThrows(IOException.class, this::save)));
     duringSave = () -> {};
-    ticks(1);
+    ticks(4);
     assertEquals(List.of("a"), stored);
   }
 
@@ -229,23 +245,16 @@ public class RequestSavesTest {
     request(Change.RESULTS, () -> text = "b");
     ticks(1);
     assertEquals(List.of(), stored);
-    assertFalse(delayed.has(NOTE));
+    assertFalse(saver.isUnsaved(NOTE));
   }
 
   @Test
   public void aReadIsReportedAndItsLoginEndsWithTheRequest() throws IOException {
-    request(Change.NOTHING, () -> assertEquals("ann", saves.requester().orElseThrow().user()));
-    assertEquals(List.of(NOTE), readNotes);
-    assertFalse(saves.requester().isPresent());
-  }
-
-  private void saveWithoutState() {
-    saves.saveBegins(
-        NOTE,
-        () -> {
-          throw new AssertionError("the note was converted for a comparison");
-        });
-    saves.saveSucceeded(NOTE);
+    request(
+        Change.NOTHING,
+        () -> assertEquals("ann", contexts.current().requester().orElseThrow().user()));
+    verify(server).wasRead(NOTE);
+    assertFalse(contexts.current().requester().isPresent());
   }
 
   @Test
@@ -253,34 +262,82 @@ public class RequestSavesTest {
     request(
         Change.NOTE,
         () -> {
-          saves.endsWithSave();
-          saveWithoutState();
+          contexts.current().afterSave(RequestContext.AfterSave.NOTHING);
+          save();
         });
-    assertEquals(0, attempts);
+    ticks(1);
+    assertEquals(1, attempts);
+    verify(note, never()).state();
   }
 
   @Test
-  public void aRunFollowsOnlyTheFirstSaveAndCountsAsAChange() throws IOException {
+  public void aRunAfterTheSaveCountsAsAChange() throws IOException {
     request(
         Change.RUN,
         () -> {
-          saves.runsParagraph("p");
-          assertEquals(Optional.empty(), saves.paragraphToRun("another"));
-          assertEquals(Optional.of("p"), saves.paragraphToRun(NOTE));
-          saveWithoutState();
-          assertEquals(Optional.empty(), saves.paragraphToRun(NOTE));
+          contexts.current().afterSave(RequestContext.AfterSave.RUNS);
+          save();
         });
-    assertTrue(delayed.has(NOTE));
+    assertTrue(saver.isUnsaved(NOTE));
+    verify(note, never()).state();
   }
 
   @Test
-  public void aFormerOwnerDoesNotConfirmARunOfWhichNothingIsSaved() throws IOException {
-    saves.begin(NOTE, Change.RESULTS, "ann", Set::of);
-    saves.runsParagraph("p");
-    saveWithoutState();
-    saves.savePostponed();
-    when(owners.keeps(NOTE)).thenReturn(false);
-    failSaves();
-    assertThrows(IOException.class, () -> saves.complete(errors::add));
+  public void aResultWhoseSaveFailsIsSavedLater() {
+    text = "result";
+    duringSave =
+        () -> {
+          throw new OutOfMemoryError();
+        };
+    assertThrows(OutOfMemoryError.class, this::save);
+    duringSave = () -> {};
+    ticks(MINUTE_TICKS);
+    assertEquals(List.of("result"), stored);
+  }
+
+  @Test
+  public void aRequestIsSavedAfterAMessageInsideIt() throws IOException {
+    contexts.begin();
+    request(Change.NOTHING, () -> {});
+    contexts.end();
+    contexts.current().admit(new Requester(NOTE, Change.NOTE, "ann", Set::of));
+    text = "a";
+    contexts.current().complete(errors::add);
+    assertEquals(List.of("a"), stored);
+  }
+
+  @Test
+  public void aNoteThatZeppelinDoesNotWriteIsNotReportedAsSaved() throws IOException {
+    doAnswer(call -> null).when(notes).save(NOTE);
+    List<Boolean> receipts = new ArrayList<>();
+    type("a");
+    saver.whenSaved(NOTE, receipts::add);
+    ticks(1);
+    assertEquals(List.of(false), receipts);
+    assertFalse(saver.isUnsaved(NOTE));
+  }
+
+  @Test
+  public void savesThatWaitShareTheNextWriteAndItsFailure() throws Exception {
+    List<FutureTask<Boolean>> waiting =
+        List.of(new FutureTask<>(this::save), new FutureTask<>(this::save));
+    duringSave =
+        () -> {
+          failSaves();
+          for (FutureTask<Boolean> task : waiting) {
+            Thread thread = new Thread(task);
+            thread.start();
+            while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+              Thread.yield();
+            }
+          }
+        };
+    save();
+    for (FutureTask<Boolean> task : waiting) {
+      assertEquals(
+          "the disk is full",
+          assertThrows(ExecutionException.class, task::get).getCause().getMessage());
+    }
+    assertEquals(2, attempts);
   }
 }

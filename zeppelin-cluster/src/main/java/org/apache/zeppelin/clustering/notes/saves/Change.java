@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.notes;
+package org.apache.zeppelin.clustering.notes.saves;
 
 /** What a request of a user may change. This decides when the owner saves the note. */
 public enum Change {

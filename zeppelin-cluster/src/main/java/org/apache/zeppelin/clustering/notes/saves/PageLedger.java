@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.pages;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -41,7 +42,10 @@ final class PageLedger {
    * @param saved an earlier result of {@link #text}; anything else is ignored
    */
   PageLedger(String saved) {
-    ENTRY.matcher(saved).results().forEach(e -> record(e.group(1), Long.parseLong(e.group(2))));
+    ENTRY
+        .matcher(saved)
+        .results()
+        .forEach(e -> put(numbers, e.group(1), Long.parseLong(e.group(2))));
   }
 
   /**
@@ -93,8 +97,10 @@ final class PageLedger {
     return numbers.containsKey(page);
   }
 
-  synchronized void record(String page, long number) {
+  /** Passes the new {@link #text} to the note, so that no older one can replace it there. */
+  synchronized void record(String page, long number, Consumer<String> note) {
     put(numbers, page, number);
+    note.accept(text());
   }
 
   /** What the note saves. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.pages;
+package org.apache.zeppelin.clustering.notes.saves;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -99,7 +99,7 @@ public final class Mark {
     return message.startsWith(RECEIPT);
   }
 
-  static boolean announcesNote(String message) {
+  public static boolean announcesNote(String message) {
     return message.startsWith(RECEIPT + "{\"outcome\":\"opening\"");
   }
 }

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.notes.saves;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One message or REST call of a user. Saves what it has changed, whether Zeppelin saves that, saves
+ * too early or does not save at all. Only the thread of the request may call.
+ */
+public final class RequestContext {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RequestContext.class);
+
+  /** What Zeppelin does with the note after its own save. */
+  public enum AfterSave {
+    /** The end of the request compares the note with the saved state. */
+    UNKNOWN,
+    NOTHING,
+    /** It runs a paragraph, which changes the note again. */
+    RUNS
+  }
+
+  private final RequestContexts all;
+  private final PageTurn turn;
+
+  /** The state of each note at the start of its last save; null if it is not compared. */
+  private final Map<String, Object> saved = new HashMap<>();
+
+  /** Notes whose last save has not succeeded. */
+  private final Set<String> failed = new HashSet<>();
+
+  /** True while Zeppelin handles the request. Saves before, as for a claim, are not its own. */
+  private boolean handling;
+
+  /** Null if the request names no note. */
+  private Requester requester;
+
+  private AfterSave afterSave = AfterSave.UNKNOWN;
+
+  RequestContext(RequestContexts all) {
+    this.all = all;
+    this.turn = new PageTurn(all);
+  }
+
+  public PageTurn turn() {
+    return turn;
+  }
+
+  /** Call this before Zeppelin handles a request that names no note, but may add one. */
+  public void mayAddNote() {
+    handling = true;
+  }
+
+  /**
+   * Call this before Zeppelin handles a request about a note: on its owner, after the user's right
+   * was checked.
+   *
+   * @throws IOException if the request must not be handled, with a message for the user
+   */
+  public void admit(Requester admitted) throws IOException {
+    if (admitted.change() == Change.REVISION) {
+      all.saver.flush(admitted.noteId());
+    }
+    all.attach(this);
+    requester = admitted;
+    handling = true;
+  }
+
+  /** Spares the request a comparison, which converts the note twice. */
+  public void afterSave(AfterSave known) {
+    afterSave = known;
+  }
+
+  /** Empty unless Zeppelin handles a request about a note. */
+  public Optional<Requester> requester() {
+    return handling ? Optional.ofNullable(requester) : Optional.empty();
+  }
+
+  /**
+   * Call this before each save of a note.
+   *
+   * @return must be run if the save has succeeded
+   */
+  public Runnable saveBegins(LoadedNote note) {
+    Runnable recorded = turn.saveBegins(note);
+    if (handling) {
+      saved.put(note.id(), afterSave == AfterSave.UNKNOWN ? note.state() : null);
+      failed.add(note.id());
+    }
+    return () -> {
+      failed.remove(note.id());
+      recorded.run();
+    };
+  }
+
+  /** True if Zeppelin has tried to save a note during this request, and has failed. */
+  public boolean hasFailed() {
+    return !failed.isEmpty();
+  }
+
+  /**
+   * Call this when Zeppelin has handled the request. Saves its changes as {@link Change} describes.
+   *
+   * @param client gets a sentence if a save fails after this method has returned, unless the
+   *     request gets receipts
+   * @throws IOException if a note was not saved, with a message for the user
+   */
+  public void complete(Consumer<String> client) throws IOException {
+    Consumer<String> author = turn.executed().orElse(client);
+    if (!handling) {
+      return;
+    }
+    // A request that adds a note does not name it.
+    Map<String, Change> changes = new HashMap<>();
+    saved.keySet().forEach(noteId -> changes.put(noteId, Change.NEW_NOTE));
+    requester().ifPresent(named -> changes.put(named.noteId(), named.change()));
+    handling = false;
+    for (Map.Entry<String, Change> entry : changes.entrySet()) {
+      saveRest(entry.getKey(), entry.getValue(), author);
+    }
+  }
+
+  private void saveRest(String noteId, Change change, Consumer<String> author) throws IOException {
+    if (change == Change.NOTHING) {
+      all.server.wasRead(noteId);
+    }
+    try {
+      if (!isUnsaved(noteId, change)) {
+        return;
+      }
+      if (change == Change.TYPING || change == Change.RUN) {
+        all.saver.changedBy(noteId, author);
+      } else {
+        LOGGER.debug("Saving note after a request note={} change={}", noteId, change);
+        all.notes.save(noteId);
+      }
+    } catch (IOException | RuntimeException e) {
+      // Another user may have removed the note.
+      if (all.notes.listed(noteId)) {
+        all.saver.changed(noteId);
+        throw new IOException(NoteSaver.sentence(e), e);
+      }
+    }
+  }
+
+  private boolean isUnsaved(String noteId, Change change) throws IOException {
+    boolean runs = change == Change.RUN || change == Change.RESULTS;
+    if (!all.notes.listed(noteId) || (runs && !all.owners.keeps(noteId))) {
+      // The next owner continues a run, and saves its results.
+      return false;
+    }
+    if (!saved.containsKey(noteId)) {
+      return change == Change.NOTE || change == Change.TYPING || change == Change.RESULTS;
+    }
+    return failed.contains(noteId)
+        || afterSave == AfterSave.RUNS
+        || (afterSave == AfterSave.UNKNOWN
+            && all.server
+                .loaded(noteId)
+                .filter(note -> note.state().equals(saved.get(noteId)))
+                .isEmpty());
+  }
+}
