@@ -82,6 +82,7 @@ public class ConfiguredProcessesTest extends ProcessServers {
     }
     conf(0).setForGroup("edited", "edited-ann", FIVE);
     for (int node = 0; node < nodes.size(); node++) {
+      nodes.get(node).metadata.latest();
       conf(node).changed(0, Keys.setting("sample"), false);
       conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE2"), false);
       conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE"), true);

@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Drain;
-import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -148,13 +146,6 @@ public class ProcessSuccessionTest extends ProcessServers {
     nodes.get(0).crash();
     awaitSilence();
     return process;
-  }
-
-  @Before
-  public void awaitFormat() throws Exception {
-    await(
-        "all servers have the format",
-        () -> nodes.stream().allMatch(n -> n.metadata.local().format().number() >= Format.RECORDS));
   }
 
   @Category(Slow.class)

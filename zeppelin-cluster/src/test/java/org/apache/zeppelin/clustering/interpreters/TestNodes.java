@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -59,6 +60,10 @@ public final class TestNodes {
         () ->
             nodes.stream()
                 .allMatch(n -> n.metadata.local().list("server/").size() == nodes.size()));
+    // A new cluster has format 1, which drops later fields from what a test writes.
+    for (TestNode node : nodes) {
+      await("the format", () -> node.metadata.local().format().number() == Format.UNDERSTOOD);
+    }
     await(
         "the leader has received the load of all servers",
         () ->

@@ -22,7 +22,6 @@ import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -130,8 +129,6 @@ public class WarmProcessesTest extends ProcessServers {
 
   @Test
   public void aSetupOnAnyServerOutdatesAProcessOnlyForItsUserAndItsNote() throws Exception {
-    TestNodes.await(
-        "the format", () -> nodes.get(2).metadata.local().format().number() >= Format.RECORDS);
     assertFalse(servesBobAfter("bob", "other", "wget x"));
     assertFalse(servesBobAfter("cat", "of bob", "wget x"));
     assertFalse(servesBobAfter("cat", "other", "pip install --user x"));

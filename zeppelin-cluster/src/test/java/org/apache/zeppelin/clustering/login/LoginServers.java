@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.After;
 import org.junit.Before;
@@ -67,9 +66,6 @@ abstract class LoginServers {
     // With 0 ms for stale logins, the tests detect a server that is behind.
     nodes.forEach(node -> add(node.metadata, 0));
     TestNodes.start(nodes);
-    TestNodes.await(
-        "the format is raised",
-        () -> nodes.stream().noneMatch(node -> FirstFormat.applies(node.metadata.local())));
   }
 
   void add(Metadata metadata, long staleMillis) {
