@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class DaemonThreads {
 
   private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
-  static final int KEEP_SECONDS = 3;
+  private static final int KEEP_SECONDS = 3;
   private static final int END_SECONDS = 5;
 
   private DaemonThreads() {}
@@ -49,42 +50,47 @@ public final class DaemonThreads {
     return thread;
   }
 
+  /** Inherits no thread-local values: Shiro's would give the login of one user to all tasks. */
+  private static ThreadFactory detached(String name) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    return work -> {
+      Thread thread = new Thread(null, work, name, 0, false);
+      thread.setDaemon(true);
+      thread.setContextClassLoader(loader);
+      return thread;
+    };
+  }
+
   /**
-   * Returns a {@link ScheduledLane}: it runs one task at a time on shared threads. Its delayed
-   * tasks are dropped when it is shut down.
+   * Returns an executor that runs one task at a time. It has its thread until it is shut down, so
+   * it also works while the JVM cannot create one. A shutdown drops its delayed tasks.
    */
   public static ScheduledExecutorService scheduler(String name) {
-    return new ScheduledLane(name);
-  }
-
-  /**
-   * As {@link #scheduler}, with a thread of its own. For tasks that must be on time even if the JVM
-   * cannot create a thread, and for delays on the path of each commit.
-   */
-  public static ScheduledExecutorService dedicated(String name) {
-    return timer(work -> thread(work, name));
-  }
-
-  static ScheduledExecutorService timer(ThreadFactory factory) {
-    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, factory);
+    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, detached(name));
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    executor.prestartCoreThread();
     return executor;
   }
 
-  /** Returns a {@link Lane} with up to this many shared threads and an unbounded queue. */
-  public static ThreadPoolExecutor pool(String name, int threads) {
-    return new Lane(name, threads);
+  /** The same as {@link #scheduler}. */
+  public static ScheduledExecutorService dedicated(String name) {
+    return scheduler(name);
   }
 
-  /** Returns a {@link Lane} in which no task waits for another. */
+  /** Returns a {@link PatientPool} with up to this many threads and an unbounded queue. */
+  public static ThreadPoolExecutor pool(String name, int threads) {
+    return new PatientPool(threads, threads, new LinkedBlockingQueue<>(), detached(name));
+  }
+
+  /** Returns a {@link PatientPool} in which no task waits for another. */
   public static ExecutorService pool(String name) {
-    return pool(name, Integer.MAX_VALUE);
+    return new PatientPool(0, Integer.MAX_VALUE, new SynchronousQueue<>(), detached(name));
   }
 
   /**
-   * Returns an executor that starts a thread whenever all others are busy. It shares no threads, so
-   * the thread-local values of users' requests stay in it.
+   * Returns an executor that starts a thread whenever all others are busy. If the JVM cannot create
+   * one, the caller gets the error.
    */
   public static ExecutorService cached(String name) {
     return new ThreadPoolExecutor(

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,6 +33,9 @@ public class RpcServerTest {
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final RpcLimits SMALL = new RpcLimits(64 * 1024, 1000, 600_000, 300, 16);
+
+  /** Other tests in this JVM may have left them. */
+  private final Set<Thread> earlier = Thread.getAllStackTraces().keySet();
 
   private final FakeService service = new FakeService();
   private final RpcClients clients =
@@ -281,7 +285,7 @@ public class RpcServerTest {
     awaitNoThread();
   }
 
-  private static void awaitNoThread() throws InterruptedException {
+  private void awaitNoThread() throws InterruptedException {
     // A pool reports its end shortly before its last thread ends.
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
     while (rpcThreads() > 0 && end - System.nanoTime() > 0) {
@@ -290,8 +294,9 @@ public class RpcServerTest {
     assertEquals(0, rpcThreads());
   }
 
-  private static long rpcThreads() {
+  private long rpcThreads() {
     return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !earlier.contains(thread))
         .filter(thread -> thread.getName().startsWith("zeppelin-cluster-rpc"))
         .count();
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,6 +54,9 @@ public class ServersTest {
   /** How far the clocks of the servers are ahead of the leader's. */
   private final AtomicLong aheadNanos = new AtomicLong();
 
+  /** Other tests in this JVM may have left them. */
+  private final Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+
   private final Random random = new Random(5);
   private final FakeCluster cluster = new FakeCluster(A, B, C);
   private final Map<String, FakeMetadata> metadata = new HashMap<>();
@@ -68,6 +72,7 @@ public class ServersTest {
     eventually(
         () ->
             Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !earlier.contains(thread))
                 .noneMatch(thread -> thread.getName().startsWith("zeppelin-cluster-")));
   }
 

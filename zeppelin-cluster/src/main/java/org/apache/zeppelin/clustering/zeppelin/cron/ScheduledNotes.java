@@ -71,7 +71,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Notes whose schedule is read when they move. */
   private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
-  /** Its own lane, because the timer waits for the storage. Only it uses the next two fields. */
+  /** Its own thread, because the timer waits for the storage. Only it uses the next two fields. */
   private final ScheduledExecutorService ticks = DaemonThreads.scheduler("cluster-cron-ticks");
 
   private final Timetable timetable = new Timetable();

@@ -57,7 +57,7 @@ public final class PageLinks implements AutoCloseable {
   private final AtomicLong longMessages = new AtomicLong();
   private final ThreadFlag sending = new ThreadFlag();
 
-  /** Its own lane: all other timers can wait for the disk or for a majority. */
+  /** Its own thread: all other timers can wait for the disk or for a majority. */
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-page-heartbeats");
 
   private final ExecutorService pongs = DaemonThreads.pool("cluster-pongs");

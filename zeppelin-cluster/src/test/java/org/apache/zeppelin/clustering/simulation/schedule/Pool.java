@@ -17,9 +17,9 @@ public final class Pool extends ThreadPoolExecutor {
 
   private final Lanes lanes;
 
-  /** Replaces a lane. */
-  public Pool(String name, int max) {
-    this(0, max, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread::new);
+  /** Replaces a {@code PatientPool}. */
+  public Pool(int core, int max, BlockingQueue<Runnable> queue, ThreadFactory factory) {
+    this(core, max, 0, TimeUnit.SECONDS, queue, factory);
   }
 
   public Pool(

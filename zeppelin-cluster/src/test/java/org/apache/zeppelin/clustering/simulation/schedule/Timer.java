@@ -19,11 +19,6 @@ public final class Timer extends ScheduledThreadPoolExecutor {
 
   private final Pool.Lanes lanes;
 
-  /** Replaces a scheduled lane. */
-  public Timer(String name) {
-    this(1, Thread::new);
-  }
-
   public Timer(int threads, ThreadFactory factory) {
     super(threads, factory);
     this.lanes = new Pool.Lanes(threads);
@@ -43,6 +38,11 @@ public final class Timer extends ScheduledThreadPoolExecutor {
     public int compareTo(Delayed other) {
       return 0;
     }
+  }
+
+  @Override
+  public boolean prestartCoreThread() {
+    return false;
   }
 
   @Override

@@ -69,10 +69,8 @@ final class Weaver {
   /** Classes that are replaced where an object is created. */
   private static final Map<String, String> CLASSES =
       Map.of(
-          THREADS + "Lane",
+          THREADS + "PatientPool",
           Type.getInternalName(Pool.class),
-          THREADS + "ScheduledLane",
-          Type.getInternalName(Timer.class),
           CONCURRENT + "ThreadPoolExecutor",
           Type.getInternalName(Pool.class),
           CONCURRENT + "ScheduledThreadPoolExecutor",
