@@ -66,7 +66,7 @@ public final class MachineWatch implements AutoCloseable {
   private final Executor executor;
   private final LongSupplier nanoTicker;
   private final OrphanDecision orphans;
-  private final ScheduledExecutorService timer = DaemonThreads.dedicated("cluster-machine");
+  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-machine");
   private final AtomicBoolean surveying = new AtomicBoolean();
   private final AtomicBoolean outdated = new AtomicBoolean();
   private final Set<String> nearLimit = ConcurrentHashMap.newKeySet();

@@ -56,7 +56,7 @@ final class ServerSession implements AutoCloseable {
   private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
   private final ExecutorService events = DaemonThreads.scheduler("zeppelin-cluster-session-events");
   private final ScheduledExecutorService loop =
-      DaemonThreads.dedicated("zeppelin-cluster-heartbeat");
+      DaemonThreads.scheduler("zeppelin-cluster-heartbeat");
   private final ServerLease lease;
 
   // Used only by the thread of the loop.

@@ -73,11 +73,6 @@ public final class DaemonThreads {
     return executor;
   }
 
-  /** The same as {@link #scheduler}. */
-  public static ScheduledExecutorService dedicated(String name) {
-    return scheduler(name);
-  }
-
   /** Returns a {@link PatientPool} with up to this many threads and an unbounded queue. */
   public static ThreadPoolExecutor pool(String name, int threads) {
     return new PatientPool(threads, threads, new LinkedBlockingQueue<>(), detached(name));

@@ -79,7 +79,7 @@ public final class MetadataServer implements AutoCloseable {
   private final ExecutorService callbacks =
       DaemonThreads.pool("metadata-callback", CALLBACK_THREADS);
   private final ExecutorService answering = DaemonThreads.pool("metadata-answer", CALLBACK_THREADS);
-  private final ScheduledExecutorService clock = DaemonThreads.dedicated("metadata-clock");
+  private final ScheduledExecutorService clock = DaemonThreads.scheduler("metadata-clock");
   private final AppliedState appliedState = new AppliedState(callbacks);
   private final RaftClientRpc rpc;
   private final PeerClient peers;
