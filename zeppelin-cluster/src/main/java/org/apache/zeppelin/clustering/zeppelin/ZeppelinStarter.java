@@ -33,8 +33,6 @@ public final class ZeppelinStarter implements ClusterStarter {
     }
     StartCheck.require(zeppelin, Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
-    // Quartz would keep ten threads. It runs no job, see QuartzJobs.
-    System.getProperties().putIfAbsent("org.quartz.threadPool.threadCount", "1");
     ClusterSettings settings = ClusterSettings.read(configuration);
     MenuEntry.add(configuration, settings.pageFailover());
     module = ClusterModule.create(settings, zeppelin);

@@ -30,10 +30,6 @@ final class RaftChannels {
 
   private static final int HANDSHAKE_SECONDS = 10;
 
-  static {
-    RaftThreads.limit();
-  }
-
   private final MetadataSettings settings;
   private final Optional<ClusterTls> tls;
 
