@@ -23,11 +23,6 @@ import org.apache.zeppelin.clustering.threads.MonitorWait;
  */
 final class ConnectionPool {
 
-  /** Idle connections to a server beyond this number are closed after {@link #SPARE_NANOS}. */
-  private static final int KEPT = 2;
-
-  private static final long SPARE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
   private final RpcClientSettings settings;
   private final CallIdentity identity;
   private final LongSupplier nanoTicker;
@@ -163,22 +158,6 @@ final class ConnectionPool {
       stuck = all.stream().filter(c -> c.isStuck(now, patienceNanos)).collect(Collectors.toList());
     }
     stuck.forEach(PooledConnection::cut);
-  }
-
-  /**
-   * Closes what a burst of calls has left. Each connection occupies a thread of the other server.
-   */
-  void closeSpare() {
-    long now = nanoTicker.getAsLong();
-    List<PooledConnection> spare = new ArrayList<>();
-    synchronized (this) {
-      for (Deque<PooledConnection> waiting : idle.values()) {
-        while (waiting.size() > KEPT && waiting.peekLast().idleNanos(now) > SPARE_NANOS) {
-          spare.add(waiting.pollLast());
-        }
-      }
-    }
-    spare.forEach(PooledConnection::close);
   }
 
   void close() {

@@ -38,15 +38,7 @@ public final class RpcClients implements AutoCloseable {
     this.pool = new ConnectionPool(settings, sockets.identity(), nanoTicker);
     // The timeout of a call applies to its answer. A request that cannot be sent would wait for
     // TCP.
-    DaemonThreads.repeat(
-        checks,
-        () -> {
-          pool.cutStuck(SEND_NANOS);
-          pool.closeSpare();
-        },
-        1,
-        1,
-        TimeUnit.SECONDS);
+    DaemonThreads.repeat(checks, () -> pool.cutStuck(SEND_NANOS), 1, 1, TimeUnit.SECONDS);
   }
 
   /**
