@@ -22,7 +22,7 @@ import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Paragraphs whose saves are combined, on one server. */
+/** The saves of short paragraphs, on one server. */
 public class ShortParagraphsIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
@@ -185,13 +185,13 @@ public class ShortParagraphsIT {
   }
 
   @Test
-  public void aPageWaitsForOneCommitAndForTwoWithCode() throws Exception {
+  public void anEditWaitsForOneCommitAndAJobForTwo() throws Exception {
     String note = cluster.note(1, "commits", "%md first", "%md last");
     String id = cluster.paragraphIds(1, note).get(0);
     try (Browser page = open(note)) {
       assertEquals(1, commitsOf(() -> change(page, "COMMIT_PARAGRAPH", id, "%md ")));
-      assertEquals(1, commitsOfRun(page, id, () -> page.run(id, "%md no receipt")));
-      assertEquals(1, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%md ")));
+      assertEquals(2, commitsOfRun(page, id, () -> page.run(id, "%md no receipt")));
+      assertEquals(2, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%md ")));
       assertEquals(
           2, commitsOfRun(page, id, () -> change(page, "RUN_PARAGRAPH", id, "%sample echo ")));
       assertEquals(2, commitsOfRun(page, id, () -> page.run(id, "%sample echo no receipt")));
@@ -212,9 +212,9 @@ public class ShortParagraphsIT {
   }
 
   @Test
-  public void aRestCallWaitsForOneCommitOfMarkdown() throws Exception {
+  public void aRestCallWaitsForTwoCommits() throws Exception {
     String note = cluster.note(1, "rest", "%md text");
     String path = "/notebook/run/" + note + "/" + cluster.paragraphIds(1, note).get(0);
-    assertEquals(1, commitsOf(() -> cluster.post(1, path, null)));
+    assertEquals(2, commitsOf(() -> cluster.post(1, path, null)));
   }
 }

@@ -41,7 +41,7 @@ public interface Cluster {
   /** Called when Zeppelin is about to send a message to a single browser. */
   void answers(Message message);
 
-  /** Called before each message to a {@link NotebookSocket}. True if the module sends it later. */
+  /** Called before each message to a {@link NotebookSocket}. True if Zeppelin must not send it. */
   boolean holds(Object socket, String text);
 
   /** Called when Zeppelin has handled the message on this server. */

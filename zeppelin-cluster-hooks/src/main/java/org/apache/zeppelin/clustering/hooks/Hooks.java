@@ -142,7 +142,7 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
     hooks.add(
-        Hook.forPurpose("show a page nothing that is not saved")
+        Hook.forPurpose("adapt messages to the script of a page")
             .in("socket.NotebookSocket")
             .method("send", STRING)
             .advice("SocketHooks$Held"));

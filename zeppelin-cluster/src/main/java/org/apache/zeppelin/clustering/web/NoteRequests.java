@@ -101,15 +101,15 @@ public final class NoteRequests {
     return method.equals("POST") && isJob(path) && change(method, path) == Change.RESULTS;
   }
 
-  /** Returns the paragraph whose result the call waits for, unless it runs in a client session. */
-  public static Optional<String> awaitedParagraph(String method, String path) {
+  /** Returns whether the call waits for the result of one paragraph, outside a client session. */
+  public static boolean awaitsParagraph(String method, String path) {
     String[] parts = parts(path);
     boolean runs =
         method.equals("POST")
             && parts.length == 4
             && parts[0].equals(NOTEBOOK)
             && parts[1].equals("run");
-    return runs && sessionId(path).isEmpty() ? Optional.of(parts[3]) : Optional.empty();
+    return runs && sessionId(path).isEmpty();
   }
 
   /** Returns whether the call stops all paragraphs of a note. */

@@ -160,6 +160,8 @@ final class NoteGateway implements ClusterNotes {
   public void moveNote(String noteId, String path, AuthenticationInfo subject) throws IOException {
     // A note with a new name is saved.
     saving.run(() -> actions().moveNote(noteId, path, subject));
+    // That save publishes no schedule, and can have taken the place of one that does.
+    joined.await().wasRead(noteId);
   }
 
   @Override

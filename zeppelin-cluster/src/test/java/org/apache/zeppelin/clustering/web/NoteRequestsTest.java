@@ -169,10 +169,10 @@ public class NoteRequestsTest {
 
   @Test
   public void onlyASynchronousRunOutsideASessionAwaitsItsParagraph() {
-    assertEquals(Optional.of("P"), NoteRequests.awaitedParagraph("POST", "notebook/run/N/P"));
+    assertTrue(NoteRequests.awaitsParagraph("POST", "notebook/run/N/P"));
     for (String path :
         new String[] {"notebook/job/N/P", "notebook/run/N", "notebook/run/N/P?sessionId=s"}) {
-      assertEquals(path, Optional.empty(), NoteRequests.awaitedParagraph("POST", path));
+      assertFalse(path, NoteRequests.awaitsParagraph("POST", path));
     }
   }
 }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * each long piece of output. Beyond twice the limit, all output is dropped. Other messages are
  * never changed, so the page gets the paragraph's whole result. Not thread-safe.
  */
-public final class OutputBacklog {
+final class OutputBacklog {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(OutputBacklog.class);
   private static final Gson GSON = new Gson();
@@ -31,19 +31,19 @@ public final class OutputBacklog {
   private boolean logged;
 
   /** The limit grows with the heap of the server. */
-  public OutputBacklog() {
+  OutputBacklog() {
     this(Runtime.getRuntime().maxMemory() / HEAP_PART);
   }
 
   /**
    * @param maxChars the last long message can exceed it, so that output of any size can pass
    */
-  public OutputBacklog(long maxChars) {
+  OutputBacklog(long maxChars) {
     this.maxChars = maxChars;
   }
 
   /** Returns the message to queue, if any. Pass it to {@link #left} later. */
-  public Optional<String> admit(String message) {
+  Optional<String> admit(String message) {
     if (!isOutput(message)) {
       return Optional.of(message);
     }
@@ -57,7 +57,7 @@ public final class OutputBacklog {
   }
 
   /** Call this when a message is no longer in the queue. */
-  public void left(String message) {
+  void left(String message) {
     chars -= isOutput(message) ? weight(message) : 0;
     logged &= chars > 0;
   }

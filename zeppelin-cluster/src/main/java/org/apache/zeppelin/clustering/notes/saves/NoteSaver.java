@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -164,8 +165,8 @@ public final class NoteSaver implements AutoCloseable {
   private CompletableFuture<Optional<Throwable>> flushAsync(String noteId) {
     try {
       return CompletableFuture.supplyAsync(() -> tryFlush(noteId), executor);
-    } catch (RuntimeException | Error e) {
-      // The JVM could not create a thread.
+    } catch (RejectedExecutionException e) {
+      // The server is stopping.
       return CompletableFuture.completedFuture(Optional.of(e));
     }
   }
@@ -174,9 +175,11 @@ public final class NoteSaver implements AutoCloseable {
     try {
       flush(noteId);
       return Optional.empty();
-    } catch (IOException | RuntimeException | Error e) {
-      LOGGER.warn("Changes not saved, retrying note={} reason={}", noteId, reason(e));
-      LOGGER.debug("Cause of the failed save note={}", noteId, e);
+    } catch (IOException e) {
+      LOGGER.warn("Changes not saved, retrying note={} reason={}", noteId, e.getMessage());
+      return Optional.of(e);
+    } catch (RuntimeException | Error e) {
+      LOGGER.warn("Changes not saved, retrying note={}", noteId, e);
       return Optional.of(e);
     }
   }

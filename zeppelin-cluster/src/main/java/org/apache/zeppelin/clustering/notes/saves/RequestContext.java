@@ -68,7 +68,6 @@ public final class RequestContext {
     if (admitted.change() == Change.REVISION) {
       all.saver.flush(admitted.noteId());
     }
-    all.attach(this);
     requester = admitted;
     handling = true;
   }

@@ -58,11 +58,6 @@ public final class RequestContexts {
     return request == null ? new RequestContext(this) : request;
   }
 
-  /** Forwarding can open a note again with a message of its own, which ends the outer context. */
-  void attach(RequestContext request) {
-    current.set(request);
-  }
-
   /** Ends the request of the calling thread, without a further save or receipt. */
   public void end() {
     current().turn().discard();

@@ -263,7 +263,6 @@ public final class FileImport implements ClusterActions.Import {
 
   private void replace(RestCall call) throws IOException {
     String noteId = call.getNoteId();
-    member.saver().flush(noteId);
     member.localNotes().save(noteId);
     Note former = zeppelin.withNote(notes, noteId, false, note -> note);
     String text = new String(call.getBody(), UTF_8);
@@ -276,7 +275,7 @@ public final class FileImport implements ClusterActions.Import {
     // Nothing may save the former object over the new text.
     former.setRemoved(true);
     try {
-      storage.save(note, AuthenticationInfo.ANONYMOUS);
+      member.saver().save(noteId, note, () -> storage.save(note, AuthenticationInfo.ANONYMOUS));
     } finally {
       reload(noteId);
     }

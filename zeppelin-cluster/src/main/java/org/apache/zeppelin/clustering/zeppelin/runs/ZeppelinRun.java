@@ -666,6 +666,10 @@ final class ZeppelinRun implements LocalRun {
         if (early.isPresent()) {
           return early.get();
         }
+        if (awaitLease(control)) {
+          // The save of the result can have failed for want of the lease.
+          runs.flush(note);
+        }
         if (job.isWithdrawn()) {
           return new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
         }

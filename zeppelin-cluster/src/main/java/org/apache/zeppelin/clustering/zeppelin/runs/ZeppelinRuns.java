@@ -662,6 +662,15 @@ public final class ZeppelinRuns implements LocalRuns {
     notebook.saveNote(note, user);
   }
 
+  /** Saves what the note has unsaved. As in Zeppelin, a run goes on if that fails. */
+  void flush(Note note) {
+    try {
+      member.saver().flush(note.getId());
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Result of a paragraph not saved yet note={}", note.getId(), e);
+    }
+  }
+
   /** Saves the note a moment later. */
   void changed(Note note) {
     member.saver().changed(note.getId());

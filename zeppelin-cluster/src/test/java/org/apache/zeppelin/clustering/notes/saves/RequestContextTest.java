@@ -296,17 +296,6 @@ public class RequestContextTest {
   }
 
   @Test
-  public void aRequestIsSavedAfterAMessageInsideIt() throws IOException {
-    contexts.begin();
-    request(Change.NOTHING, () -> {});
-    contexts.end();
-    contexts.current().admit(new Requester(NOTE, Change.NOTE, "ann", Set::of));
-    text = "a";
-    contexts.current().complete(errors::add);
-    assertEquals(List.of("a"), stored);
-  }
-
-  @Test
   public void aNoteThatZeppelinDoesNotWriteIsNotReportedAsSaved() throws IOException {
     doAnswer(call -> null).when(notes).save(NOTE);
     List<Boolean> receipts = new ArrayList<>();

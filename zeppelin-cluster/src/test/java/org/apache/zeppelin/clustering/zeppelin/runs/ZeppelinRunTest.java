@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -129,6 +130,41 @@ public class ZeppelinRunTest {
     assertEquals(Long.valueOf(90_000), run.timeoutMillis());
     paragraph.setText("%sh(runTimeoutSeconds=1h) date");
     assertThrows(IOException.class, run::timeoutMillis);
+  }
+
+  @Test
+  public void aRunSavesItsResultAfterALapseOfTheLeaseBeforeItMovesOn() throws Exception {
+    ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    Note note = mock(Note.class);
+    Paragraph paragraph = failed(note);
+    when(note.getParagraph("p")).thenReturn(paragraph);
+    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+    when(job.shown()).thenReturn(paragraph);
+    Jobs jobs = mock(Jobs.class, call -> job);
+    when(runs.jobs()).thenReturn(jobs);
+    when(runs.executions()).thenReturn(new ConcurrentHashMap<>());
+    when(note.getId()).thenReturn("n");
+    AtomicInteger lapsedChecks = new AtomicInteger();
+    when(runs.owns("n")).then(call -> lapsedChecks.getAndDecrement() <= 0);
+    when(job.awaitEnd(anyLong()))
+        .then(
+            call -> {
+              lapsedChecks.set(1);
+              return true;
+            });
+    List<Boolean> savedWithLease = new ArrayList<>();
+    doAnswer(call -> savedWithLease.add(lapsedChecks.get() < 0)).when(runs).flush(note);
+
+    new ZeppelinRun(
+            runs,
+            note,
+            Run.builder("r", "n").build(),
+            new AuthenticationInfo("ann"),
+            new RunSetup(RunSetup.Mode.PAGE),
+            false)
+        .recover("p", mock(RunControl.class));
+
+    assertEquals(List.of(true), savedWithLease);
   }
 
   private static ZeppelinRun personalRun(ZeppelinRuns runs, Note note) {
