@@ -224,6 +224,9 @@ public class SurroundingsIT {
                 folder(),
                 text ->
                     text.replace("#default-server ssl", "default-server ssl")
+                        .replaceFirst(" http-check send .*", "")
+                        .replace("#http-check send", "http-check send")
+                        .replace("zeppelin.example.com", "localhost")
                         .replace("uri /health", "uri /team/zeppelin/health")
                         .replace(authority, certificate.toString()))) {
       for (Balancer balancer : List.of(nginx, haproxy)) {
