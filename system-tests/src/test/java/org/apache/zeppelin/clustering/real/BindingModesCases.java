@@ -39,14 +39,12 @@ public class BindingModesCases {
   private static RealCluster ann;
   private static RealCluster bob;
 
-  /** Since Zeppelin 0.11, the owner of a note runs one paragraph of a session at a time. */
   private static boolean serial;
 
   @BeforeClass
   public static void up() throws Exception {
     ann = SHARED.ann();
-    serial =
-        !ann.get(1, "/version").getAsJsonObject().get("version").getAsString().startsWith("0.10.");
+    serial = ann.runsSerially();
     bob = SHARED.bob();
   }
 

@@ -234,8 +234,7 @@ public class ConsoleIT {
     try (Chromium browser = Chromium.start(driver.orElseThrow(), cluster)) {
       browser.open(cluster.url(1) + "/");
       browser.run(
-          "document.body.append(document.createElement('ul'));"
-              + " document.querySelector('ul').innerHTML ="
+          "document.body.appendChild(document.createElement('ul')).innerHTML ="
               + " '<li><a href=\"#/jobmanager\">Job</a></li>'; return ''");
       cluster.await(
           "the link",

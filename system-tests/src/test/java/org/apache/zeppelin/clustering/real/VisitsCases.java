@@ -147,6 +147,20 @@ public class VisitsCases {
         owned -> !owned.contains(note));
   }
 
+  private static List<String> awaitParagraphs(String note, String status, int count)
+      throws Exception {
+    return cluster.await(
+        count + " paragraphs with status " + status,
+        () -> {
+          JsonObject shown = cluster.get(1, "/notebook/" + note).getAsJsonObject();
+          return ZeppelinClient.objects(shown.get("paragraphs")).stream()
+              .filter(paragraph -> paragraph.get("status").getAsString().equals(status))
+              .map(paragraph -> paragraph.get("id").getAsString())
+              .collect(Collectors.toList());
+        },
+        ids -> ids.size() == count);
+  }
+
   @Test
   public void editsAreSavedWhileManyCallsWaitForRuns() throws Exception {
     String note = cluster.note(1, "runs");
@@ -162,9 +176,11 @@ public class VisitsCases {
       for (String paragraph : paragraphs) {
         runs.add(callers.submit(() -> cluster.run(2, note, paragraph)));
       }
-      for (String paragraph : paragraphs) {
+      int atOnce = cluster.runsSerially() ? 1 : paragraphs.size();
+      for (String paragraph : awaitParagraphs(note, "RUNNING", atOnce)) {
         owner.awaitStatus(paragraph, "RUNNING");
       }
+      List<String> queued = awaitParagraphs(note, "PENDING", paragraphs.size() - atOnce);
       for (int i = 0; i < 20; i++) {
         edit(browser, note, edited, "%sample echo " + i);
         awaitText(owner, "%sample echo " + i);
@@ -177,6 +193,10 @@ public class VisitsCases {
         }
       }
       assertEquals(List.of(), ended);
+      // These first, so that none begins at the moment of its cancel.
+      for (String paragraph : queued) {
+        cluster.delete(3, "/notebook/job/" + note + "/" + paragraph);
+      }
       cluster.delete(3, "/notebook/job/" + note);
       for (Future<RealCluster.Outcome> run : runs) {
         run.get();

@@ -92,6 +92,11 @@ class ZeppelinClient extends RestClient {
     post(server, "/notebook/job/" + noteId + "/" + paragraphId, null);
   }
 
+  /** Since Zeppelin 0.11, the owner of a note runs one paragraph of a session at a time. */
+  boolean runsSerially() throws IOException, InterruptedException {
+    return !get(1, "/version").getAsJsonObject().get("version").getAsString().startsWith("0.10.");
+  }
+
   /** The paragraph as the server returns it. */
   JsonObject paragraphOf(int server, String noteId, String paragraphId)
       throws IOException, InterruptedException {
@@ -191,7 +196,7 @@ class ZeppelinClient extends RestClient {
     return ids.indexOf(serverId) + 1;
   }
 
-  private static List<JsonObject> objects(JsonElement array) {
+  static List<JsonObject> objects(JsonElement array) {
     List<JsonObject> objects = new ArrayList<>();
     ((JsonArray) array).forEach(e -> objects.add(e.getAsJsonObject()));
     return objects;
