@@ -16,8 +16,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -39,73 +38,6 @@ public abstract class PermissionServers {
   final List<OpenNotes> open = new ArrayList<>();
   final List<Permissions> permissions = new ArrayList<>();
   final List<String> changed = new CopyOnWriteArrayList<>();
-
-  /** Every note exists. */
-  private static final class AnyNotes implements LocalNotes {
-    @Override
-    public void followed(long index) {}
-
-    @Override
-    public boolean listed(String noteId) {
-      return true;
-    }
-
-    @Override
-    public boolean exists(String noteId) {
-      return true;
-    }
-
-    @Override
-    public void reload(String noteId) {}
-
-    @Override
-    public boolean readUnowned(String noteId) {
-      return false;
-    }
-
-    @Override
-    public void forget(String noteId) {}
-
-    @Override
-    public long bytes(String noteId) {
-      return 1;
-    }
-
-    @Override
-    public void place(String noteId) {}
-
-    @Override
-    public void recover(String noteId) {}
-
-    @Override
-    public boolean leftRunning(String noteId) {
-      return false;
-    }
-
-    @Override
-    public void warn(String sentence) {}
-
-    @Override
-    public void tell(String sentence) {}
-
-    @Override
-    public void save(String noteId) {}
-
-    @Override
-    public boolean idle(String noteId) {
-      return true;
-    }
-
-    @Override
-    public boolean quiet(String noteId) {
-      return false;
-    }
-
-    @Override
-    public List<LocalBrowser> viewers(String noteId) {
-      return List.of();
-    }
-  }
 
   @Before
   public void up() throws Exception {

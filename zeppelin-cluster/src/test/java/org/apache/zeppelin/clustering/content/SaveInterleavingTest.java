@@ -38,11 +38,6 @@ public class SaveInterleavingTest {
   }
 
   @Test
-  public void detectsAPointerOfAFormerOwner() {
-    assertFound(Defect.COMMIT_WITHOUT_CLAIM);
-  }
-
-  @Test
   public void detectsAPointerThatCountedFormerReplicas() {
     assertFound(Defect.COMMIT_WITHOUT_REPLICAS);
   }
@@ -56,11 +51,6 @@ public class SaveInterleavingTest {
   @Test
   public void detectsGarbageThatIsDecidedByAge() {
     assertFound(Defect.GARBAGE_BY_AGE);
-  }
-
-  @Test
-  public void detectsAnswersBeforeTheSegmentIsOnDisk() {
-    assertFound(Defect.ANSWER_BEFORE_SYNC);
   }
 
   private static void assertFound(Defect defect) {

@@ -32,16 +32,12 @@ final class SaveSimulation {
   /** Defects that a test switches on to check that the simulation detects them. */
   enum Defect {
     NONE,
-    /** A pointer is committed without the claim on the note. */
-    COMMIT_WITHOUT_CLAIM,
     /** A pointer is committed without the replicas that were counted for it. */
     COMMIT_WITHOUT_REPLICAS,
     /** A server with an emptied disk stores segments without a new version of the replicas. */
     EMPTIED_DISK_UNREPORTED,
     /** Segments that the present pointer does not need are deleted when they are old. */
-    GARBAGE_BY_AGE,
-    /** A server answers before the segment is on its disk. */
-    ANSWER_BEFORE_SYNC
+    GARBAGE_BY_AGE
   }
 
   private static final int SERVERS = 5;

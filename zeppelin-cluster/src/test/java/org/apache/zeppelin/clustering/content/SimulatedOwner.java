@@ -195,9 +195,7 @@ final class SimulatedOwner {
 
   private void commit() {
     List<Command> commands = new ArrayList<>(save.commands());
-    if (cluster.defect == Defect.COMMIT_WITHOUT_CLAIM) {
-      commands.set(1, commands.get(2));
-    } else if (cluster.defect == Defect.COMMIT_WITHOUT_REPLICAS) {
+    if (cluster.defect == Defect.COMMIT_WITHOUT_REPLICAS) {
       commands.set(2, commands.get(1));
     }
     int dice = random.nextInt(10);

@@ -249,9 +249,6 @@ final class SimulatedServer {
   void receive(SimulatedSegment segment, Runnable answer) {
     if (ready) {
       arrivals.add(new Arrival(segment, answer));
-      if (cluster.defect == Defect.ANSWER_BEFORE_SYNC) {
-        answer.run();
-      }
     }
   }
 

@@ -6,6 +6,8 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 /** What must happen in the simulation of own storage. Otherwise, its success would mean little. */
 enum Covered {
   SAVED_TYPING,
+  CHANGE_COVERED_BY_AN_OPENING,
+  REPEATED_CHANGE,
   PATCH,
   SAVED_SEGMENT,
   SEGMENT_THAT_NEEDS_OLDER_ONES,

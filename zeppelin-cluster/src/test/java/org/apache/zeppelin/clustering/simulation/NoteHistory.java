@@ -27,7 +27,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
  * Follows the committed texts and revisions of one note in own storage, and checks them.
  *
  * <ul>
- *   <li>A new text comes from the present owner, and has all changes of the former text.
+ *   <li>A new text comes from the present owner, and has all changes of the former text, each once.
  *   <li>Whatever is acknowledged or read was committed before.
  *   <li>A revision keeps its text.
  *   <li>What the text and the revisions need is flushed on a majority, and no server deletes it.
@@ -125,6 +125,9 @@ final class NoteHistory {
     List<String> faults = new ArrayList<>();
     if (!next.changes.containsAll(text.changes)) {
       faults.add("has lost the changes " + Sets.difference(text.changes, next.changes));
+    }
+    if (!next.doubled.isEmpty()) {
+      faults.add("has doubled the changes " + next.doubled);
     }
     if (!authors.getOrDefault(sum, Set.of()).contains(claim)) {
       faults.add("has got a text that is not from its present owner");

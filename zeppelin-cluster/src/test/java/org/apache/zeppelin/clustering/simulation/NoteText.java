@@ -26,6 +26,10 @@ final class NoteText {
   /** The ids of all edits and started jobs, in their order. */
   final Set<String> changes = new LinkedHashSet<>();
 
+  /** The changes that were applied more than once. */
+  final Set<String> doubled = new LinkedHashSet<>();
+
+  String receipts = "";
   final Map<String, End> ends = new TreeMap<>();
   JobList.Saved jobs = new JobList.Saved();
   private final Map<String, String> paragraphs = new TreeMap<>();
@@ -36,6 +40,12 @@ final class NoteText {
 
   byte[] bytes() {
     return GSON.toJson(this).getBytes(StandardCharsets.UTF_8);
+  }
+
+  void apply(String change) {
+    if (!changes.add(change)) {
+      doubled.add(change);
+    }
   }
 
   static String anyParagraph() {

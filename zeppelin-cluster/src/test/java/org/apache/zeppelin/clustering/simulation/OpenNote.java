@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
 /**
- * A note in the memory of its owner. All writes of the simulation enter the production classes
- * here, in the order of calls that {@code NoteGateway}, {@code PageTurn} and {@code
- * OwnNotebookRepo} have.
+ * A note in the memory of its owner. Its writes enter the production classes in the order of calls
+ * that {@code NoteGateway} and {@code OwnNotebookRepo} have.
  */
-final class OpenNote {
+final class OpenNote implements LoadedNote {
 
   final String id;
   final NoteText text;
@@ -34,6 +34,7 @@ final class OpenNote {
   /** Returns when the note is saved. */
   void save() throws IOException {
     Runnable jobsSaved = jobs.saveBegins();
+    Runnable succeeded = server.contexts.current().saveBegins(this);
     server.saver.save(
         id,
         this,
@@ -44,6 +45,7 @@ final class OpenNote {
                 .write(
                     id,
                     (session, claim) -> server.storage.save(id, claim, () -> serialize(claim))));
+    succeeded.run();
     jobsSaved.run();
   }
 
@@ -51,27 +53,23 @@ final class OpenNote {
     if (dropped) {
       throw new IOException("the note was loaded again");
     }
-    text.jobs = jobs.toSave();
-    byte[] bytes = text.bytes();
-    promises.note(id).serialized(bytes, claim);
-    return bytes;
+    Runnable end = server.contexts.serializes(this);
+    try {
+      text.jobs = jobs.toSave();
+      byte[] bytes = text.bytes();
+      promises.note(id).serialized(bytes, claim);
+      return bytes;
+    } finally {
+      end.run();
+    }
   }
 
-  /** Saves the note in the background. The receipt runs if a page would be told of success. */
-  void saveLater(Runnable receipt) {
+  void saveLater() {
     server.saver.changed(id);
-    server.saver.whenSaved(
-        id,
-        kept -> {
-          if (kept && isOwned()) {
-            receipt.run();
-          }
-        });
   }
 
   /** Adds a revision, unless the last one has the same text. */
   void revise(Consumer<StoredRevision> added) throws IOException {
-    server.saver.flush(id);
     server
         .notes
         .writer()
@@ -93,5 +91,41 @@ final class OpenNote {
   /** Unlike {@link #isOwned}, also true while the lease has lapsed. */
   boolean isKept() {
     return !dropped && server.notes.owners().keeps(id);
+  }
+
+  @Override
+  public String id() {
+    return id;
+  }
+
+  @Override
+  public Object identity() {
+    return this;
+  }
+
+  @Override
+  public boolean isRemoved() {
+    return dropped;
+  }
+
+  @Override
+  public Object state() {
+    // Each change adds to one of these.
+    return text.changes.size() + text.doubled.size() + text.ends.size();
+  }
+
+  @Override
+  public Optional<Editable> paragraph(String paragraphId) {
+    return Optional.empty();
+  }
+
+  @Override
+  public String receipts() {
+    return text.receipts;
+  }
+
+  @Override
+  public void setReceipts(String receipts) {
+    text.receipts = receipts;
   }
 }

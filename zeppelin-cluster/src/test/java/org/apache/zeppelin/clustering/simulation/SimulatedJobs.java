@@ -43,7 +43,7 @@ final class SimulatedJobs {
     }
     process.requested(id);
     list.add(job, true);
-    note.text.changes.add(id);
+    note.text.apply(id);
     try {
       note.save();
     } catch (IOException e) {
@@ -106,7 +106,7 @@ final class SimulatedJobs {
     // No step lies between these two, so a save has both or neither.
     list.end(job);
     note.text.ends.put(job.code().text(), end);
-    note.saveLater(() -> {});
+    note.saveLater();
     list.remove(job);
     advance();
   }

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +13,6 @@ import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
@@ -31,7 +28,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
  * edit. It changes the tree as {@code TreeActions} does. The text of a note consists of the number
  * of each user's last edit.
  */
-final class SimulatedZeppelin implements LocalNotes {
+final class SimulatedZeppelin extends FollowingNotes {
 
   static final String READ = "GET";
   static final String SHARE = "PATCH";
@@ -42,7 +39,6 @@ final class SimulatedZeppelin implements LocalNotes {
   static final int FAILED = 500;
 
   private final SimulatedTree list;
-  private final TreeFollower follower;
   private final StorageListing listing;
   private final Promises promises;
   private final Map<String, Text> memory = new TreeMap<>();
@@ -64,8 +60,8 @@ final class SimulatedZeppelin implements LocalNotes {
 
   SimulatedZeppelin(
       SimulatedTree list, TreeFollower follower, StorageListing listing, Promises promises) {
+    super(follower);
     this.list = list;
-    this.follower = follower;
     this.listing = listing;
     this.promises = promises;
   }
@@ -228,21 +224,8 @@ final class SimulatedZeppelin implements LocalNotes {
   }
 
   @Override
-  public boolean exists(String noteId) {
-    if (!listed(noteId)) {
-      follower.catchUp();
-    }
-    return listed(noteId);
-  }
-
-  @Override
   public boolean listed(String noteId) {
     return paths().containsKey(noteId);
-  }
-
-  @Override
-  public void followed(long index) {
-    follower.follow(index);
   }
 
   @Override
@@ -261,29 +244,8 @@ final class SimulatedZeppelin implements LocalNotes {
   }
 
   @Override
-  public boolean readUnowned(String noteId) {
-    return false;
-  }
-
-  @Override
-  public void forget(String noteId) {}
-
-  @Override
-  public long bytes(String noteId) {
-    return 1;
-  }
-
-  @Override
-  public void place(String noteId) {}
-
-  @Override
   public void recover(String noteId) {
     runs.resume(noteId);
-  }
-
-  @Override
-  public boolean leftRunning(String noteId) {
-    return false;
   }
 
   @Override
@@ -294,21 +256,5 @@ final class SimulatedZeppelin implements LocalNotes {
   @Override
   public boolean idle(String noteId) {
     return !runs.drives(noteId);
-  }
-
-  @Override
-  public boolean quiet(String noteId) {
-    return idle(noteId);
-  }
-
-  @Override
-  public void warn(String sentence) {}
-
-  @Override
-  public void tell(String sentence) {}
-
-  @Override
-  public List<LocalBrowser> viewers(String noteId) {
-    return List.of();
   }
 }

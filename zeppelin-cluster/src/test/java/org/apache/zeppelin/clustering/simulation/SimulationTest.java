@@ -88,6 +88,25 @@ public class SimulationTest {
         "PlantedDefects.answersBeforeTheCommit");
   }
 
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAReceiptBeforeTheCommit() throws Exception {
+    assertFinds(
+        StorageScenario.class, " lacks the acknowledged change page", "SaveState.changedBy");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAnOpeningBeforeTheCommit() throws Exception {
+    assertFinds(StorageScenario.class, " lacks the acknowledged change page", "NoteSaver.flush");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAChangeThatIsAppliedTwice() throws Exception {
+    assertFinds(StorageScenario.class, " has doubled the changes ", "PageLedger.record");
+  }
+
   @Test
   public void ownStorageShowsAFoldThatLosesANewerPatch() throws Exception {
     assertFinds(

@@ -18,6 +18,10 @@ final class StoragePromises {
 
   final JobPromises jobs = new JobPromises();
   final ServerDisks disks = new ServerDisks();
+
+  /** By their names. Each checks its receipts. */
+  final Map<String, SimulatedPage> pages = new TreeMap<>();
+
   private final Scheduler scheduler = Scheduler.current();
   private final Map<String, NoteHistory> notes = new TreeMap<>();
   private MetadataView newest = MetadataState.empty();

@@ -25,13 +25,16 @@ public final class StorageScenario implements LongConsumer {
       List.of(
           StorageZeppelin.EDIT,
           StorageZeppelin.EDIT,
-          StorageZeppelin.TYPE,
-          StorageZeppelin.TYPE,
+          StorageZeppelin.CONFIGURE,
           StorageZeppelin.PASTE,
           StorageZeppelin.PASTE,
           StorageZeppelin.RUN,
           StorageZeppelin.RUN,
           StorageZeppelin.REVISE);
+
+  /** The note of each page. */
+  private static final List<String> PAGES = List.of("n0", "n0", "n1");
+
   private static final int USERS = 2;
   private static final int PAUSE_NANOS = 2_000_000_000;
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -64,6 +67,7 @@ public final class StorageScenario implements LongConsumer {
 
     open = true;
     cluster.servers().forEach(this::addUsers);
+    PAGES.forEach(this::addPage);
     while (scheduler.steps() < steps) {
       cluster.noticeRepair();
       if (scheduler.random(3) == 0) {
@@ -98,6 +102,9 @@ public final class StorageScenario implements LongConsumer {
   private void settle() {
     await("a server has not started", cluster::allRun);
     await("a user still waits for an answer", () -> users.stream().allMatch(Machine::crashed));
+    await(
+        "a page has unsaved changes",
+        () -> promises.pages.values().stream().allMatch(SimulatedPage::isSaved));
     awaitRepair();
     cluster.servers().forEach(server -> NOTES.forEach(noteId -> edit(server, noteId)));
     await("a job has not ended", promises.jobs::allEnded);
@@ -130,6 +137,13 @@ public final class StorageScenario implements LongConsumer {
       users.add(server.machine());
       server.machine().start(() -> work(server));
     }
+  }
+
+  private void addPage(String noteId) {
+    String name = "page" + promises.pages.size();
+    SimulatedPage page = new SimulatedPage(name, noteId, promises.note(noteId), cluster);
+    promises.pages.put(name, page);
+    Scheduler.here().start(() -> page.work(() -> open));
   }
 
   private void work(StorageServer server) {

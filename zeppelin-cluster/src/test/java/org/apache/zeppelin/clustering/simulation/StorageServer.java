@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
@@ -33,6 +34,7 @@ final class StorageServer extends Member {
   final OwnStorage storage;
   final OpenNotes notes;
   final NoteSaver saver;
+  final RequestContexts contexts;
   private final StorageZeppelin zeppelin;
   private final ClusterTree tree;
   private final StoragePromises promises;
@@ -60,6 +62,7 @@ final class StorageServer extends Member {
     zeppelin = new StorageZeppelin(this, follower, promises);
     notes = connect(zeppelin, zeppelin::handle);
     saver = new NoteSaver(notes.owners(), zeppelin, DaemonThreads.pool("cluster-note-saves"));
+    contexts = new RequestContexts(notes.owners(), zeppelin, saver, zeppelin);
     tree =
         new ClusterTree(
             metadata, servers, peers, follower, notes, retries::submit, Integer.MAX_VALUE);

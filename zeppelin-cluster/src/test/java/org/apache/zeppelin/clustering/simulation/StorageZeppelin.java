@@ -4,13 +4,17 @@ package org.apache.zeppelin.clustering.simulation;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
+import org.apache.zeppelin.clustering.notes.saves.Mark;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -19,7 +23,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 /**
  * Simulates the notes in the memory of a Zeppelin with own storage, and the requests about them.
  */
-final class StorageZeppelin implements LocalNotes {
+final class StorageZeppelin extends FollowingNotes implements RequestContexts.Server {
 
   /** A small change that is saved before the answer. */
   static final String EDIT = "edit";
@@ -27,54 +31,97 @@ final class StorageZeppelin implements LocalNotes {
   /** As {@link #EDIT}. It can make the patch long, or be too large for one. */
   static final String PASTE = "paste";
 
-  /** A small change that is saved after the answer, and then gets a receipt. */
-  static final String TYPE = "type";
+  /** A small change that only the end of the request saves. */
+  static final String CONFIGURE = "configure";
 
   static final String RUN = "run";
   static final String REVISE = "revise";
 
+  // The messages of pages.
+  static final String OPEN = "GET_NOTE";
+  static final String TYPE = "PATCH_PARAGRAPH";
+  static final String COMMIT = "COMMIT_PARAGRAPH";
+
+  private static final Map<String, Change> CHANGES =
+      Map.of(OPEN, Change.NOTHING, TYPE, Change.TYPING, RUN, Change.RUN, REVISE, Change.REVISION);
+
   private final Scheduler scheduler = Scheduler.current();
   private final Map<String, OpenNote> memory = new HashMap<>();
   private final StorageServer server;
-  private final TreeFollower follower;
   private final StoragePromises promises;
 
   StorageZeppelin(StorageServer server, TreeFollower follower, StoragePromises promises) {
+    super(follower);
     this.server = server;
-    this.follower = follower;
     this.promises = promises;
   }
 
-  /** Executes a call on the owner of the note. Its path is the id of the change. */
+  /**
+   * Executes a call on the owner of the note, as {@code MessageRouter} and {@code RestGateway} do.
+   * Its path is the id of the change. A page adds a slash and its mark.
+   */
   RestAnswer handle(RestCall call) {
+    RequestContext request = server.contexts.begin();
+    String[] path = call.getPath().split("/", 2);
     try {
-      server.notes.owners().requireOwned(call.getNoteId());
-      handle(note(call.getNoteId()), call);
+      if (path.length == 1
+          || request
+              .turn()
+              .begin(
+                  Mark.parse(path[1]).orElseThrow(),
+                  call.getMethod(),
+                  "",
+                  promises.pages.get(call.getUser())::receive)) {
+        handle(request, call, path[0]);
+      }
       return SimulatedZeppelin.answer(SimulatedZeppelin.OK, "");
     } catch (IOException | MetadataException e) {
+      request.turn().failed(e.toString());
       return SimulatedZeppelin.answer(SimulatedZeppelin.FAILED, e.toString());
     } catch (RuntimeException | LinkageError e) {
       // The forwarding would report it like a fault.
       scheduler.broken("A request has failed with " + Throwables.getStackTraceAsString(e));
       throw e;
+    } finally {
+      server.contexts.end();
     }
   }
 
-  private void handle(OpenNote note, RestCall call) throws IOException {
-    NoteHistory history = promises.note(note.id);
-    String change = call.getPath();
+  private void handle(RequestContext request, RestCall call, String change) throws IOException {
+    String noteId = call.getNoteId();
+    String action = call.getMethod();
+    server.notes.owners().requireOwned(noteId);
+    if (!request.turn().admit(noteId, call.getUser(), Optional.empty(), !action.equals(OPEN))) {
+      return;
+    }
+    request.admit(
+        new Requester(noteId, CHANGES.getOrDefault(action, Change.NOTE), call.getUser(), Set::of));
+    if (action.equals(COMMIT)) {
+      request.afterSave(RequestContext.AfterSave.NOTHING);
+    }
+    execute(note(noteId), call, change);
+    request.complete(sentence -> {});
+    if (request.turn().isActive()) {
+      request.turn().done();
+    } else if (!action.equals(REVISE)) {
+      promises.note(noteId).acknowledged(change);
+    }
+  }
+
+  /** The part of Zeppelin itself. */
+  private void execute(OpenNote note, RestCall call, String change) throws IOException {
     switch (call.getMethod()) {
+      case OPEN:
+        break;
       case REVISE:
+        NoteHistory history = promises.note(note.id);
         history.whileRevising(() -> note.revise(history::acknowledged));
-        return;
+        break;
       case TYPE:
-        note.text.changes.add(change);
-        note.saveLater(
-            () -> {
-              history.acknowledged(change);
-              Covered.SAVED_TYPING.count();
-            });
-        return;
+      case CONFIGURE:
+        note.text.apply(change);
+        scheduler.step();
+        break;
       case RUN:
         note.queue.start(change, call.getUser());
         break;
@@ -83,10 +130,9 @@ final class StorageZeppelin implements LocalNotes {
           note.text.paste(
               scheduler.random(4) == 0 ? Patch.MAX_BYTES : scheduler.random(Patch.MAX_BYTES / 2));
         }
-        note.text.changes.add(change);
+        note.text.apply(change);
         note.save();
     }
-    history.acknowledged(change);
   }
 
   void load(String noteId, NoteText text) {
@@ -99,21 +145,24 @@ final class StorageZeppelin implements LocalNotes {
   }
 
   @Override
-  public boolean exists(String noteId) {
-    if (!listed(noteId)) {
-      follower.catchUp();
-    }
-    return listed(noteId);
+  public Optional<LoadedNote> loaded(String noteId) throws IOException {
+    return Optional.of(note(noteId));
   }
+
+  @Override
+  public boolean hasSession() {
+    return server.servers.session().isPresent();
+  }
+
+  @Override
+  public void wasRead(String noteId) {}
+
+  @Override
+  public void pagesOutdated(String noteId) {}
 
   @Override
   public boolean listed(String noteId) {
     return follower.path(noteId).isPresent();
-  }
-
-  @Override
-  public void followed(long index) {
-    follower.follow(index);
   }
 
   @Override
@@ -123,22 +172,9 @@ final class StorageZeppelin implements LocalNotes {
   }
 
   @Override
-  public boolean readUnowned(String noteId) {
-    return false;
-  }
-
-  @Override
   public void forget(String noteId) {
     Optional.ofNullable(memory.remove(noteId)).ifPresent(OpenNote::drop);
   }
-
-  @Override
-  public long bytes(String noteId) {
-    return 1;
-  }
-
-  @Override
-  public void place(String noteId) {}
 
   @Override
   public void recover(String noteId) throws IOException {
@@ -158,21 +194,5 @@ final class StorageZeppelin implements LocalNotes {
   @Override
   public boolean idle(String noteId) {
     return !memory.containsKey(noteId) || memory.get(noteId).jobs.all().isEmpty();
-  }
-
-  @Override
-  public boolean quiet(String noteId) {
-    return idle(noteId);
-  }
-
-  @Override
-  public void warn(String sentence) {}
-
-  @Override
-  public void tell(String sentence) {}
-
-  @Override
-  public List<LocalBrowser> viewers(String noteId) {
-    return List.of();
   }
 }

@@ -86,7 +86,7 @@ public final class NoteSaver implements AutoCloseable {
    *
    * @param message gets false if they are lost with the note; must not block
    */
-  public void whenSaved(String noteId, Consumer<Boolean> message) {
+  void whenSaved(String noteId, Consumer<Boolean> message) {
     on(noteId, (state, effects) -> state.hold(message, effects));
   }
 

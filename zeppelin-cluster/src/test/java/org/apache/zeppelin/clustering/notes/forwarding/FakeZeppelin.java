@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
+import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
@@ -31,7 +31,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
  * other message is an edit. A note is the list of its edits. All servers share the storage, and
  * each has its own memory.
  */
-final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
+final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   private final TestNode node;
   private final StoredEdits storage;
@@ -167,29 +167,10 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
   }
 
   @Override
-  public void followed(long index) {}
-
-  @Override
   public void reload(String noteId) {
     keptWhileRead = notes.owners().keeps(noteId);
     memory.put(noteId, new ArrayList<>(storage.get(noteId)));
   }
-
-  @Override
-  public boolean readUnowned(String noteId) {
-    return false;
-  }
-
-  @Override
-  public void forget(String noteId) {}
-
-  @Override
-  public long bytes(String noteId) {
-    return 1;
-  }
-
-  @Override
-  public void place(String noteId) {}
 
   @Override
   public void recover(String noteId) {
@@ -202,12 +183,6 @@ final class FakeZeppelin implements LocalNotes, RemoteBrowser.Factory {
   public boolean leftRunning(String noteId) {
     return running.contains(noteId);
   }
-
-  @Override
-  public void warn(String sentence) {}
-
-  @Override
-  public void tell(String sentence) {}
 
   @Override
   public void save(String noteId) throws IOException {

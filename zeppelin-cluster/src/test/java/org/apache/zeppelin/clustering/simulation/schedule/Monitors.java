@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
 
 /**
- * Simulates the monitors of objects for {@code synchronized}, {@code wait} and {@code notifyAll}.
+ * Simulates the monitors of objects for {@code synchronized}, {@code wait} and {@code notifyAll},
+ * and the waits for a {@link Lock}.
  */
 final class Monitors {
 
@@ -17,6 +19,7 @@ final class Monitors {
   private final Scheduler scheduler;
   private final Map<Object, Hold> held = new IdentityHashMap<>();
   private final Map<Object, List<Waiter>> waiting = new IdentityHashMap<>();
+  private long unlocks;
 
   private static final class Hold {
     private final Task owner;
@@ -88,6 +91,27 @@ final class Monitors {
     if (waiters.isEmpty()) {
       waiting.remove(monitor);
     }
+  }
+
+  /** Takes the real lock, because a task keeps its thread. No lock is fair. */
+  boolean lock(Lock lock, long nanos) {
+    scheduler.step();
+    Machine machine = Scheduler.here();
+    long start = machine.nanos();
+    while (!lock.tryLock()) {
+      long seen = unlocks;
+      long left = nanos - (machine.nanos() - start);
+      if (left <= 0) {
+        return false;
+      }
+      scheduler.await(() -> unlocks != seen, left);
+    }
+    return true;
+  }
+
+  void unlock(Lock lock) {
+    lock.unlock();
+    unlocks++;
   }
 
   void notifyAll(Object monitor) {

@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
@@ -58,6 +59,18 @@ public final class Woven {
 
   public static void notifyAll(Object monitor) {
     Scheduler.current().monitors().notifyAll(monitor);
+  }
+
+  public static void lock(Lock lock) {
+    Scheduler.current().monitors().lock(lock, Long.MAX_VALUE);
+  }
+
+  public static boolean tryLock(Lock lock, long time, TimeUnit unit) {
+    return Scheduler.current().monitors().lock(lock, unit.toNanos(time));
+  }
+
+  public static void unlock(Lock lock) {
+    Scheduler.current().monitors().unlock(lock);
   }
 
   public static Object join(CompletableFuture<?> future) {
