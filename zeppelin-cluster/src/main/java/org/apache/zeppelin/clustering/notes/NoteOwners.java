@@ -192,6 +192,24 @@ public final class NoteOwners implements AutoCloseable {
     }
   }
 
+  /**
+   * Checks this server's claim against the latest commit, because a lease can outlast its session.
+   *
+   * @throws IOException if the claim has ended or cannot be checked, with a message for the user
+   */
+  public void requireConfirmed(String noteId) throws IOException {
+    Optional<Long> claim = claims.get(noteId).map(NoteClaims.Claim::version);
+    try {
+      if (claim.isEmpty()
+          || !claim.equals(
+              Blocking.await(metadata.get(Keys.note(noteId))).map(Entry::getVersion))) {
+        throw new IOException("The note is moving to another server");
+      }
+    } catch (MetadataException e) {
+      throw new IOException("The note cannot be used now: " + e.getMessage(), e);
+    }
+  }
+
   private String whyNotOwned(String noteId) {
     if (servers.session().isEmpty()) {
       return " while it has no connection to the cluster";

@@ -97,13 +97,17 @@ public final class PageTurn {
     if (mark.kind == Mark.Kind.OTHER) {
       return ledger.isOpen(page, mark.round) || again();
     }
+    if (mark.kind == Mark.Kind.OPEN) {
+      // With the number of a former owner, the page would repeat changes that are saved.
+      all.owners.requireConfirmed(noteId);
+    }
     leaveTurn = pages.takeTurn();
     paragraph = paragraphId.flatMap(note::paragraph).orElse(null);
     return mark.kind == Mark.Kind.OPEN ? open() : change(pages);
   }
 
   private boolean open() throws IOException {
-    if (!ledger.open(page, mark.round)) {
+    if (note.isRemoved() || !ledger.open(page, mark.round)) {
       return again();
     }
     long last = ledger.last(page);

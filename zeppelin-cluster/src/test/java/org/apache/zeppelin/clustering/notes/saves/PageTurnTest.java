@@ -3,8 +3,10 @@ package org.apache.zeppelin.clustering.notes.saves;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
@@ -122,6 +124,13 @@ public class PageTurnTest {
     turn().executed();
     saves.changed(ID);
     turn().done();
+  }
+
+  @Test
+  public void aFormerOwnerWhoseLeaseLastsReportsNoNumber() throws IOException {
+    doThrow(new IOException("moved")).when(owners).requireConfirmed(ID);
+    assertThrows(IOException.class, () -> open(2));
+    assertEquals(List.of(), told("saved"));
   }
 
   @Test
