@@ -175,12 +175,11 @@ public class SimulationTest {
   @Test
   public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
     // A note is saved at its new path, although its file has not left the former one. The
-    // check of the place and a reload would notice that earlier.
+    // check of the place, and the listings of a start or a reload, would notice that earlier.
     assertFinds(
         " is lost, the file has | has two files: ",
         "SimulatedFiles.move",
-        "Promises.checkPlace",
-        "User.reload");
+        "Promises.checkPlace", "Promises.changedUnasked", "User.reload");
   }
 
   @Category(Slow.class)
