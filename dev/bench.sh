@@ -15,10 +15,13 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  Zeppelin. The browser is not on the owner of the note. The rows, in this order:
                    cold       open a note and run Spark at once, without a process or class archive
                    md         open a note, read it for 5 s, run %md; memory of the warm process
-                   short      a short paragraph in a running process
-                   all        "Run all" of 40 short paragraphs
-                   elsewhere  browser on the owner, process on another server: short paragraphs, and
-                              the first one after a restart of the interpreter
+                   code       the same with %python
+                   short      a short %python paragraph in a running process
+                   all        "Run all" of 40 short %python paragraphs
+                   short-md   as short, with %md
+                   all-md     as all, with %md
+                   elsewhere  browser on the owner, process on another server: short %python
+                              paragraphs, and the first one after a restart of the interpreter
                    spark      as md, with Spark; reads until the process is warm, at most a minute
                  cold and spark need SPARK_HOME, and --zeppelin with a release that has %spark
   notes          runs and edits through a server that does not own the note, also with 200 browsers
@@ -72,18 +75,24 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  (default: 100); the others have a %conf paragraph
   --seconds N    with busy: how long the users work (default: 240); with team: the length of each
                  window (default: 60)
-  --servers N,N  with team: the numbers of servers; 1 is the plain Zeppelin (default: 1,3,5)
+  --servers N,N  with team: the numbers of servers; 1 is the plain Zeppelin (default: 1,3,5);
+                 with start: 1,3 (default), or 3 for the cluster alone
   --windows A,B  with team: third (minute), settled (JIT), idle (default: all three)
   --fsync N,N    with team: the milliseconds that are added to each fsync (default: 0,5)
   --warm-up N    with team: the longest warm-up before "settled", in seconds (default: 900)
-  --module JAR   with run: also compare with three servers that have this build of the module
+  --module JAR   with run: also compare with three servers that have this build of the module;
+                 with start, team and tree: the cluster has this build
   --rows A,B     with start: measure only these rows
-  --tls          with metadata: compare a cluster with TLS and one without; with team: use TLS
+  --tls          with metadata: compare a cluster with TLS and one without; team always uses TLS
   --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
   --json         print all measured values instead of medians
   --dir DIR      folder for the files of the servers (default: target/bench); files of earlier
                  benchmarks are deleted
+
+In start, team and tree, users log in, the cluster has a secret (TLS), and the servers get the JVM
+options in ZEPPELIN_JAVA_OPTS. start and team run %python, or %sample if the release has none, and
+speak the protocol of the page script to the cluster.
 
 Each figure is the median of the rounds, with the smallest and the largest. It is compared with a
 figure that was measured in the same run. Needs a build: mvn -DskipTests package. failover takes
@@ -173,20 +182,25 @@ while (($#)); do
       ;;
     --module)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $what == run ]] || fail "--module can be used only with run"
+      [[ $what =~ ^(run|start|team|tree)$ ]] ||
+        fail "--module can be used only with run, start, team and tree"
       [[ -f $2 ]] || fail "--module $2: there is no such file"
       module=$(cd -- "$(dirname -- "$2")" && pwd)/$(basename -- "$2")
       shift
       ;;
     --rows)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $2, =~ ^((cold|md|short|all|elsewhere|spark),)+$ ]] ||
-        fail "--rows $2: the rows are cold, md, short, all, elsewhere and spark"
+      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|elsewhere|spark),)+$ ]] ||
+        fail "--rows $2: the rows are cold, md, code, short, all, short-md, all-md, elsewhere and spark"
       rows=$2
       shift
       ;;
     --servers | --windows | --fsync | --warm-up)
-      [[ $what == team ]] || fail "$1 can be used only with team"
+      if [[ $what == start && $1 == --servers ]]; then
+        [[ ${2:-} =~ ^(1,)?3$ ]] || fail "--servers needs 1,3 or 3 with start"
+      else
+        [[ $what == team ]] || fail "$1 can be used only with team"
+      fi
       case $1 in
         --servers)
           [[ ${2:-}, =~ ^([1-9],)+$ ]] || fail "--servers needs numbers from 1 to 9"
@@ -229,27 +243,24 @@ jar=$(compgen -G "$root/zeppelin-cluster/target/zeppelin-cluster-*.jar") || jar=
 jar=$(compgen -G "$root/zeppelin-cluster/target/zeppelin-cluster-*.jar")
 rm -rf -- "${dir:?}/plain" "${dir:?}/tls" "${dir:?}/cluster" "${dir:?}/floor" "${dir:?}/few" "${dir:?}/many"
 mkdir -p -- "$dir"
+(umask 077 && head -c 32 /dev/urandom | base64 >"$dir/secret")
 option=()
 if [[ $what == team ]]; then
   command -v ss >/dev/null || fail "team needs the program ss: install iproute2"
   gcc -shared -fPIC -o "$dir/fsync.so" "$root/dev/machine/fsync.c" ||
     fail "cannot compile the library that counts fsyncs: install gcc and libc6-dev"
-  secret=''
-  if $tls; then
-    secret=$dir/secret
-    (umask 077 && head -c 32 /dev/urandom | base64 >"$secret")
-  fi
-  option=("$servers" "$windows" "$fsync" "$warm_up" "$secret")
+  option=("$servers" "$windows" "$fsync" "$warm_up")
 elif $tls; then
   "$root/dev/make-certs.sh" "$dir/certificates" localhost >&2
   option=("$dir/certificates")
 fi
 ! $shared || option=(--shared-storage)
 [[ -z $processes ]] || option=("$processes")
-[[ -z $module ]] || option=("$module")
+[[ -z $module || $what != run ]] || option=("$module")
 [[ -z $rows ]] || option=("$rows")
 [[ -z $notes ]] || option=("$notes")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
-  "-Dcluster.zeppelin=$zeppelin" \
+  "-Dcluster.zeppelin=$zeppelin" "-Dbench.secret=$dir/secret" "-Dbench.module=$module" \
+  "-Dbench.servers=$servers" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
   "$main" "$what" "$dir" "$rounds" "$form" ${option[@]+"${option[@]}"}

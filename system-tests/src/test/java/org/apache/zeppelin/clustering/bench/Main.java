@@ -54,7 +54,8 @@ public final class Main {
         new TypingBench(dir, rounds, report).run();
         break;
       case "start":
-        new StartBench(dir, rounds, report, option).run();
+        new StartBench(dir, rounds, report, option)
+            .run(!System.getProperty("bench.servers").equals("3"));
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();

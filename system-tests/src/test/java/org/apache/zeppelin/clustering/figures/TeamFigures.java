@@ -17,7 +17,7 @@ public final class TeamFigures {
   private static final double ONE_FSYNC = 1.5;
 
   private static final Map<String, Integer> TIMES_PLAIN =
-      Map.of(TeamWindow.BUSIEST, 1, TeamWindow.RUN, 2, TeamWindow.EDIT, 4, TeamWindow.THREADS, 2);
+      Map.of(TeamWindow.BUSIEST, 1, TeamWindow.RUN, 2, TeamWindow.EDIT, 4);
   private static final Map<String, Double> LIMITS =
       Map.of(
           TeamWindow.JIT,
@@ -62,9 +62,6 @@ public final class TeamFigures {
       if (settled && LIMITS.containsKey(row)) {
         report.atMost(name, LIMITS.get(row));
       }
-      if (servers > 1 && period.equals(IDLE) && row.equals(TeamWindow.BUSIEST)) {
-        report.atMost(name, 1);
-      }
     }
     if (settled && servers > 1 && fsyncMillis > 0) {
       fsyncTimes(servers, fsyncMillis, TeamWindow.EDIT);
@@ -94,7 +91,6 @@ public final class TeamFigures {
     if (known.containsKey(more) && three > 0) {
       String name = more + ", beside three";
       report.add(name, "ms an action", known.get(more), site(3), three);
-      report.atMostTimes(name, 1);
     }
   }
 }

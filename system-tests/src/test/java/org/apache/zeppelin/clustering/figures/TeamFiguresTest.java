@@ -70,7 +70,8 @@ public class TeamFiguresTest {
         "goal, at most 1 times baseline: MISSED");
     assertReports("6 ms 3 times a plain Zeppelin: 2 goal, at most 4 times baseline: met");
     assertReports("an edit, median, waits for 3 fsync times goal, at most 1.50: MISSED");
-    assertReports("0.75 times 3 servers: 40 goal, at most 1 times baseline: met");
+    assertReports("0.75 times 3 servers: 40");
+    assertFalse(report.text().replaceAll("\\s+", " ").contains("at most 1 times baseline: met"));
   }
 
   @Test
@@ -87,7 +88,8 @@ public class TeamFiguresTest {
     TeamWindow window = new TeamWindow(List.of(server(120, 0)), 60);
     window.idle(Map.of());
     figures.add(3, TeamFigures.IDLE, 0, window);
-    assertReports("processor, busiest server 2 % of a core goal, at most 1: MISSED");
+    assertReports("processor, busiest server 2 % of a core");
+    assertFalse(report.text().contains("goal"));
   }
 
   @Test

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 /** Sixty users who each edit and run a note of their own, with pauses of 1 to 5 s. */
 final class Authors implements AutoCloseable {
 
-  private static final int PEOPLE = 60;
   private static final int PARAGRAPHS = 10;
   private static final int RUN_EVERY = 4;
   private static final int TIMEOUT_SECONDS = 10;
@@ -29,22 +28,25 @@ final class Authors implements AutoCloseable {
   private volatile double speed = 1;
   private Actions actions = new Actions();
 
-  /** Creates and opens the notes. Then all users begin. */
+  /** Each user logs in, and creates and opens a note. Then all users begin. */
   void start(RealCluster cluster, int servers) throws IOException, InterruptedException {
-    cluster.run(1, "%md starts the process").success();
     Random random = new Random(1);
-    for (int i = 0; i < PEOPLE; i++) {
+    for (int i = 0; i < BenchServers.PEOPLE; i++) {
+      RealCluster user = BenchServers.user(cluster, servers, i);
       int creator = 1 + random.nextInt(servers);
-      String note = cluster.note(creator, "team/author-" + i);
+      String note = user.note(creator, "team/author-" + i);
       List<String> paragraphs = new ArrayList<>();
       while (paragraphs.size() < PARAGRAPHS) {
-        paragraphs.add(cluster.paragraph(creator, note, "%md nothing yet"));
+        paragraphs.add(user.paragraph(creator, note, ShortText.CODE.text("nothing")));
       }
       int server = 1 + random.nextInt(servers);
-      JsonObject ticket = cluster.get(server, "/security/ticket").getAsJsonObject();
+      JsonObject ticket = user.get(server, "/security/ticket").getAsJsonObject();
       Watcher page = new Watcher(http, cluster, server, ticket);
       all.add(new Author(page, note, paragraphs, new Random(random.nextLong())));
       page.failOnErrors();
+      if (servers > 1) {
+        page.useScript();
+      }
       page.open(note);
     }
     all.forEach(author -> new Thread(author::work, "author-" + author.note).start());
@@ -116,21 +118,32 @@ final class Authors implements AutoCloseable {
     void act(boolean run, String mark) throws InterruptedException {
       // A run of the last paragraph would add another one.
       String paragraph = paragraphs.get(random.nextInt(PARAGRAPHS - 1));
-      // In Zeppelin's JSON, the brackets of the <p> tag are escaped.
       CompletableFuture<Long> shown =
           run
-              ? page.next(PARAGRAPH, "\"FINISHED\"", "\\u003cp\\u003e" + mark)
+              ? page.next(PARAGRAPH, "\"FINISHED\"", ShortText.CODE.shown(mark))
               : page.next(PARAGRAPH, mark);
       long begin = System.nanoTime();
       try {
         if (run) {
-          page.run(note, paragraph, "%md " + mark);
+          page.run(note, paragraph, ShortText.CODE.text(mark));
         } else {
-          page.edit(note, paragraph, "%md " + mark);
+          page.edit(note, paragraph, ShortText.CODE.text(mark));
         }
-        completed(run, shown.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) - begin);
+        long nanos = shown.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) - begin;
+        page.saved().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        completed(run, nanos);
       } catch (ExecutionException | TimeoutException | CompletionException e) {
         shown.cancel(false);
+        failed(run, e);
+        reopen(run);
+      }
+    }
+
+    /** After a failure, the owner may have another text, or refuse the round. */
+    void reopen(boolean run) throws InterruptedException {
+      try {
+        page.open(note);
+      } catch (IOException | CompletionException e) {
         failed(run, e);
       }
     }

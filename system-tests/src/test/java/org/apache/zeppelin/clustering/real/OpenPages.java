@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
 /**
- * Pages of an anonymous user that stay open, spread evenly over the servers. Unlike a {@link
- * Browser}, they discard what they receive, so lists of any length cost no memory.
+ * Pages of one user that stay open, spread evenly over the servers. Unlike a {@link Browser}, they
+ * discard what they receive, so lists of any length cost no memory.
  */
 final class OpenPages implements AutoCloseable {
 
@@ -33,6 +34,7 @@ final class OpenPages implements AutoCloseable {
   private final int servers;
   private final IntFunction<String> notes;
   private final WebSocket[] sockets;
+  private final JsonObject[] tickets;
 
   /**
    * @param notes the id of the note that the page with this index shows
@@ -43,6 +45,7 @@ final class OpenPages implements AutoCloseable {
     this.servers = servers;
     this.notes = notes;
     this.sockets = new WebSocket[pages];
+    this.tickets = new JsonObject[pages];
     reopen();
     timer.scheduleWithFixedDelay(this::ping, PING_SECONDS, PING_SECONDS, TimeUnit.SECONDS);
   }
@@ -61,6 +64,7 @@ final class OpenPages implements AutoCloseable {
 
   private void open(int page) throws IOException, InterruptedException {
     String url = cluster.url(page % servers + 1);
+    tickets[page] = cluster.get(page % servers + 1, "/security/ticket").getAsJsonObject();
     String note = notes.apply(page);
     CompletableFuture<Void> shown = new CompletableFuture<>();
     WebSocket.Listener listener =
@@ -93,9 +97,9 @@ final class OpenPages implements AutoCloseable {
 
   private void send(int page, String op, Map<String, String> data)
       throws IOException, InterruptedException {
-    Map<String, Object> message =
-        Map.of(
-            "op", op, "data", data, "principal", "anonymous", "ticket", "anonymous", "roles", "[]");
+    JsonObject message = tickets[page].deepCopy();
+    message.addProperty("op", op);
+    message.add("data", GSON.toJsonTree(data));
     await("the sending of " + op, sockets[page].sendText(GSON.toJson(message), true));
   }
 

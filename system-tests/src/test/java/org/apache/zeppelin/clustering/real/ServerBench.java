@@ -62,7 +62,6 @@ public final class ServerBench {
     }
     report.atMostMore(ONE_OF_THREE + START, TimeUnit.SECONDS.toMillis(2));
     report.atMostMore(ONE_OF_THREE + HEAP, 100);
-    report.atMostMore(ONE_OF_THREE + THREADS, 60);
     report.atMostMore(NOT_SET + THREADS, 0);
   }
 

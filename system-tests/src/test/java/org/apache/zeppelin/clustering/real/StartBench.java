@@ -36,8 +36,11 @@ public final class StartBench {
   private enum Row {
     COLD,
     MD,
+    CODE,
     SHORT,
     ALL,
+    SHORT_MD,
+    ALL_MD,
     ELSEWHERE,
     SPARK
   }
@@ -46,11 +49,14 @@ public final class StartBench {
   private enum Figure {
     SPARK("open, read for up to a minute, run Spark", 0.1),
     MD("open, read for 5 s, run %md", 0.3),
-    SHORT("short paragraph in a running process", 0.5),
-    ALL("\"Run all\" of 40 short paragraphs", 0.5),
+    CODE("open, read for 5 s, run " + ShortText.CODE, 0.3),
+    SHORT("short " + ShortText.CODE + " paragraph in a running process", 0.5),
+    ALL("\"Run all\" of 40 short " + ShortText.CODE + " paragraphs", 0.5),
+    SHORT_MD("short %md paragraph in a running process", 0.5),
+    ALL_MD("\"Run all\" of 40 short %md paragraphs", 0.5),
     COLD("open and run Spark at once, nothing prepared", 0.9),
-    FIRST("first %md paragraph, process started", 1.10),
-    WARM("warm %md paragraph, process on another server", 1.15);
+    FIRST("first " + ShortText.CODE + " paragraph, process started", 1.10),
+    WARM("warm " + ShortText.CODE + " paragraph, process on another server", 1.15);
 
     private final String text;
     private final double goal;
@@ -74,6 +80,7 @@ public final class StartBench {
 
   private static final String LABELS = "zeppelin.cluster.placement.labels";
   private static final String PLAIN = "a plain Zeppelin";
+  private static final String WORD = "first";
   private static final String COUNT = "%spark spark.range(1000).count";
   private static final String COUNTED = " = 1000\n";
   private static final String PARAGRAPH = "\"op\":\"PARAGRAPH\"";
@@ -95,20 +102,24 @@ public final class StartBench {
     chosen.ifPresent(
         names ->
             rows.retainAll(
-                Arrays.stream(names.toUpperCase(Locale.ROOT).split(","))
+                Arrays.stream(names.toUpperCase(Locale.ROOT).replace('-', '_').split(","))
                     .map(Row::valueOf)
                     .collect(Collectors.toSet())));
   }
 
-  /** Starts the servers, measures, and stops the servers. */
-  public void run() throws Exception {
+  /**
+   * Starts the servers, measures, and stops the servers.
+   *
+   * @param compared false to leave out the plain Zeppelin
+   */
+  public void run(boolean compared) throws Exception {
     prepareSpark();
     if (rows.isEmpty()) {
       return;
     }
     Set<Figure> measured = EnumSet.noneOf(Figure.class);
     for (int round = 0; round < rounds; round++) {
-      Side plain = measure("plain", 1, "--fresh", "--plain");
+      Map<Figure, Double> plain = compared ? measure("plain", 1, "--fresh").millis : Map.of();
       Side cluster =
           measure(
               "cluster",
@@ -118,10 +129,15 @@ public final class StartBench {
               RealCluster.FIXED_OWNERS,
               "--set",
               "2:zeppelin.cluster.labels=there");
-      measured.addAll(cluster.millis.keySet());
-      for (Figure figure : measured) {
-        report.add(figure.text, "ms", cluster.millis.get(figure), PLAIN, plain.millis.get(figure));
-      }
+      measured.addAll(plain.keySet());
+      cluster.millis.forEach(
+          (figure, millis) -> {
+            if (compared) {
+              report.add(figure.text, "ms", millis, PLAIN, plain.get(figure));
+            } else {
+              report.add(figure.text, "ms", millis);
+            }
+          });
       cluster.details.forEach(Runnable::run);
     }
     measured.forEach(figure -> report.atMostTimes(figure.text, figure.goal));
@@ -153,16 +169,15 @@ public final class StartBench {
   }
 
   private Side measure(String name, int servers, String... options) throws Exception {
-    try (RealCluster zeppelin =
-        RealCluster.up(dir.resolve(name), servers, RealCluster.USUAL_JVMS, options)) {
-      if (servers > 1) {
-        zeppelin.awaitOnline(servers);
-      }
-      Side side = new Side(zeppelin, servers);
+    try (RealCluster zeppelin = BenchServers.up(dir.resolve(name), servers, "", List.of(options))) {
+      Side side = new Side(BenchServers.prepare(zeppelin, servers), servers);
+      System.err.println(name + ": the user begins, pids " + side.servers);
       for (Row row : rows) {
         side.measureWhole(row);
         System.err.println(name + ", milliseconds: " + side.millis);
       }
+      report.add(name + ": rows that failed and were repeated", "", side.failures);
+      BenchServers.endCode(zeppelin);
       return side;
     }
   }
@@ -191,6 +206,7 @@ public final class StartBench {
     private final List<Runnable> details = new ArrayList<>();
 
     private int marks;
+    private int failures;
 
     Side(RealCluster zeppelin, int count) throws IOException, InterruptedException {
       this.zeppelin = zeppelin;
@@ -208,10 +224,8 @@ public final class StartBench {
       try {
         measure(row);
       } catch (IOException e) {
-        if (!plain) {
-          throw e;
-        }
-        System.err.println("Repeating the row " + row + " on the plain Zeppelin: " + e);
+        failures++;
+        System.err.println("Repeating the row " + row + ": " + e + "; cause: " + e.getCause());
         measure(row);
       }
     }
@@ -222,13 +236,22 @@ public final class StartBench {
           cold();
           break;
         case MD:
-          markdownAfterReading();
+          afterReading(Figure.MD, ShortText.MD);
+          break;
+        case CODE:
+          afterReading(Figure.CODE, ShortText.CODE);
           break;
         case SHORT:
-          millis.put(Figure.SHORT, repeated(browser, SHORT_RUNS));
+          millis.put(Figure.SHORT, repeated(ShortText.CODE, browser, SHORT_RUNS));
           break;
         case ALL:
-          runAll();
+          runAll(Figure.ALL, ShortText.CODE);
+          break;
+        case SHORT_MD:
+          millis.put(Figure.SHORT_MD, repeated(ShortText.MD, browser, SHORT_RUNS));
+          break;
+        case ALL_MD:
+          runAll(Figure.ALL_MD, ShortText.MD);
           break;
         case ELSEWHERE:
           processElsewhere();
@@ -245,18 +268,19 @@ public final class StartBench {
       try (Watcher user = page.open(browser)) {
         millis.put(Figure.COLD, ServedNote.millis(page.runFirst(user, COUNT) - begin));
         detail("processor time of the servers, Spark at once", "ms", cpuMillis(servers) - cpu);
-        page.check(browser, List.of(COUNTED));
+        page.check(user, browser, List.of(COUNTED));
       }
     }
 
-    private void markdownAfterReading() throws IOException, InterruptedException {
-      Page page = pageWithoutProcesses("%md first");
+    private void afterReading(Figure figure, ShortText kind)
+        throws IOException, InterruptedException {
+      Page page = pageWithoutProcesses(kind.text(WORD));
       try (Watcher user = page.open(browser)) {
         TimeUnit.SECONDS.sleep(SHORT_READING_SECONDS);
-        detail("resident memory of the warm %md process", "MB", residentMegabytes());
+        detail("resident memory of the warm " + kind + " process", "MB", residentMegabytes());
         long begin = System.nanoTime();
-        millis.put(Figure.MD, ServedNote.millis(page.runFirst(user, "%md first") - begin));
-        page.check(browser, List.of("<p>first</p>"));
+        millis.put(figure, ServedNote.millis(page.runFirst(user, kind.text(WORD)) - begin));
+        page.check(user, browser, List.of(kind.result(WORD)));
       }
     }
 
@@ -267,7 +291,7 @@ public final class StartBench {
         detail("resident memory of the warm Spark process", "MB", residentMegabytes());
         long begin = System.nanoTime();
         millis.put(Figure.SPARK, ServedNote.millis(page.runFirst(user, COUNT) - begin));
-        page.check(browser, List.of(COUNTED));
+        page.check(user, browser, List.of(COUNTED));
       }
     }
 
@@ -288,56 +312,54 @@ public final class StartBench {
     }
 
     /** Returns the median of the runs, which follow one that may have to start the process. */
-    private double repeated(int server, int runs) throws IOException, InterruptedException {
-      Page page = new Page(List.of("%md first"));
+    private double repeated(ShortText kind, int server, int runs)
+        throws IOException, InterruptedException {
+      Page page = new Page(List.of(kind.text(WORD)));
       try (Watcher user = page.open(server)) {
-        page.runFirst(user, "%md first");
+        page.runFirst(user, kind.text(WORD));
         long[] nanos = new long[runs];
         for (int i = 0; i < runs; i++) {
           String mark = "mark-" + ++marks;
-          CompletableFuture<Long> shown = user.next(PARAGRAPH, FINISHED, shown(mark));
+          CompletableFuture<Long> shown = user.next(PARAGRAPH, FINISHED, kind.shown(mark));
           long begin = System.nanoTime();
-          user.run(page.id, page.paragraphs.get(0), "%md " + mark);
+          Watcher.at(user.done());
+          user.run(page.id, page.paragraphs.get(0), kind.text(mark));
           nanos[i] = Watcher.at(shown.orTimeout(SHORT_RUN_SECONDS, TimeUnit.SECONDS)) - begin;
         }
-        page.check(server, List.of("<p>mark-" + marks + "</p>"));
+        page.check(user, server, List.of(kind.result("mark-" + marks)));
         return new Samples(nanos).median();
       }
     }
 
-    /** The result of %md in Zeppelin's JSON, which escapes the brackets of tags. */
-    private String shown(String mark) {
-      return "\\u003cp\\u003e" + mark + "\\u003c";
-    }
-
-    private void runAll() throws IOException, InterruptedException {
+    private void runAll(Figure figure, ShortText kind) throws IOException, InterruptedException {
       List<String> texts = new ArrayList<>();
       List<String> results = new ArrayList<>();
       for (int i = 0; i < SHORT_RUNS; i++) {
-        texts.add("%md mark-" + ++marks);
-        results.add("<p>mark-" + marks + "</p>");
+        texts.add(kind.text("mark-" + ++marks));
+        results.add(kind.result("mark-" + marks));
       }
-      zeppelin.run(OWNER, "%md starts the process").success();
+      zeppelin.run(OWNER, kind.text(WORD)).success();
       Page page = new Page(texts);
       try (Watcher user = page.open(browser)) {
-        CompletableFuture<Long> shown = user.next(FINISHED, shown("mark-" + marks));
+        CompletableFuture<Long> shown = user.next(FINISHED, kind.shown("mark-" + marks));
         long begin = System.nanoTime();
         user.runAll(page.id, page.paragraphs, texts);
-        millis.put(Figure.ALL, ServedNote.millis(Watcher.at(shown) - begin));
-        page.check(browser, results);
+        millis.put(figure, ServedNote.millis(Watcher.at(shown) - begin));
+        page.check(user, browser, results);
       }
     }
 
     /** The user is on the owner of the note, and the process on server 2. */
     private void processElsewhere() throws IOException, InterruptedException {
-      zeppelin.changeSetting(OWNER, "md", StartBench::elsewhere);
-      millis.put(Figure.WARM, repeated(OWNER, WARM_RUNS));
-      Page page = new Page(List.of("%md first"));
+      ShortText kind = ShortText.CODE;
+      zeppelin.changeSetting(OWNER, kind.setting, StartBench::elsewhere);
+      millis.put(Figure.WARM, repeated(kind, OWNER, WARM_RUNS));
+      Page page = new Page(List.of(kind.text(WORD)));
       try (Watcher user = page.open(OWNER)) {
-        zeppelin.put(OWNER, "/interpreter/setting/restart/md", null);
+        zeppelin.put(OWNER, "/interpreter/setting/restart/" + kind.setting, null);
         long begin = System.nanoTime();
-        millis.put(Figure.FIRST, ServedNote.millis(page.runFirst(user, "%md first") - begin));
-        page.check(OWNER, List.of("<p>first</p>"));
+        millis.put(Figure.FIRST, ServedNote.millis(page.runFirst(user, kind.text(WORD)) - begin));
+        page.check(user, OWNER, List.of(kind.result(WORD)));
       }
     }
 
@@ -346,6 +368,7 @@ public final class StartBench {
       Page page = new Page(List.of(text));
       if (!processes().isEmpty()) {
         zeppelin.put(OWNER, "/interpreter/setting/restart/md", null);
+        zeppelin.put(OWNER, "/interpreter/setting/restart/" + ShortText.CODE.setting, null);
         if (rows.contains(Row.COLD) || rows.contains(Row.SPARK)) {
           zeppelin.put(OWNER, "/interpreter/setting/restart/spark", null);
         }
@@ -391,6 +414,10 @@ public final class StartBench {
 
       Watcher open(int server) throws IOException, InterruptedException {
         Watcher user = new Watcher(http, zeppelin, server, tickets.get(server - 1));
+        user.failOnErrors();
+        if (!plain) {
+          user.useScript();
+        }
         user.open(id);
         return user;
       }
@@ -403,8 +430,12 @@ public final class StartBench {
         return Watcher.at(ended);
       }
 
-      /** Fails unless each paragraph has its result, and the note still has its first owner. */
-      void check(int server, List<String> results) throws IOException, InterruptedException {
+      /**
+       * Fails unless all is saved, each paragraph has its result, and the note has its first owner.
+       */
+      void check(Watcher user, int server, List<String> results)
+          throws IOException, InterruptedException {
+        Watcher.at(user.saved());
         for (int i = 0; i < results.size(); i++) {
           JsonObject paragraph = zeppelin.paragraphOf(server, id, paragraphs.get(i));
           if (!paragraph.get("status").getAsString().equals("FINISHED")

@@ -28,7 +28,7 @@ public final class TeamBench {
   private static final int SLOWING_SECONDS = 15;
 
   /** The time of a compiler thread that has ended would count as other work. */
-  private static final String KEEP_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads ";
+  private static final String KEEP_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads";
 
   private final Path dir;
   private final int seconds;
@@ -38,12 +38,10 @@ public final class TeamBench {
   private final List<String> windows;
   private final int[] delays;
   private final int warmUpSeconds;
-  private final String secret;
 
   /**
    * @param seconds the length of each window
-   * @param options the values of --servers, --windows, --fsync and --warm-up, and the file of a
-   *     secret for TLS or an empty text
+   * @param options the values of --servers, --windows, --fsync and --warm-up
    */
   public TeamBench(Path dir, int seconds, Report report, String... options) {
     this.dir = dir;
@@ -54,7 +52,6 @@ public final class TeamBench {
     this.windows = List.of(options[1].split(","));
     this.delays = ascending(options[2]);
     this.warmUpSeconds = Integer.parseInt(options[3]);
-    this.secret = options[4];
   }
 
   private static int[] ascending(String numbers) {
@@ -69,9 +66,10 @@ public final class TeamBench {
   public void run() throws IOException, InterruptedException {
     Fsyncs fsyncs = new Fsyncs(dir);
     for (int servers : sites) {
-      System.err.println(TeamFigures.site(servers) + ": starting");
+      System.err.println(TeamFigures.site(servers) + ": starting, with " + ShortText.CODE);
       try (RealCluster cluster = up(servers, fsyncs)) {
         new Site(cluster, servers, fsyncs).measure();
+        BenchServers.endCode(cluster);
       }
     }
   }
@@ -79,19 +77,8 @@ public final class TeamBench {
   private RealCluster up(int servers, Fsyncs fsyncs) throws IOException, InterruptedException {
     List<String> options = new ArrayList<>(fsyncs.options());
     options.add("--fresh");
-    if (servers == 1) {
-      options.add("--plain");
-    } else if (!secret.isEmpty()) {
-      options.addAll(List.of("--set", "zeppelin.cluster.secret.file=" + secret));
-    }
-    Map<String, String> environment =
-        Map.of(
-            "ZEPPELIN_MEM", "-Xmx1g",
-            "ZEPPELIN_JAVA_OPTS",
-                KEEP_COMPILERS + System.getenv().getOrDefault("ZEPPELIN_JAVA_OPTS", ""),
-            "ZEPPELIN_INTP_JAVA_OPTS", "");
     Path files = dir.resolve(servers == 1 ? "plain" : "cluster/" + servers);
-    return RealCluster.up(files, servers, environment, options.toArray(new String[0]));
+    return BenchServers.up(files, servers, "-Xmx1g " + KEEP_COMPILERS, options);
   }
 
   /** One plain server, or one cluster. */
@@ -117,9 +104,7 @@ public final class TeamBench {
     }
 
     void measure() throws IOException, InterruptedException {
-      if (servers > 1) {
-        cluster.awaitOnline(servers);
-      }
+      BenchServers.prepare(cluster, servers).run(1, ShortText.CODE.text("first")).success();
       try (authors) {
         authors.start(cluster, servers);
         System.err.println(TeamFigures.site(servers) + ": the users begin, pids " + pids);

@@ -208,12 +208,9 @@ public final class TreeBench {
 
     void run() throws Exception {
       lay();
-      Map<String, String> environment = new HashMap<>(RealCluster.USUAL_JVMS);
-      environment.put("ZEPPELIN_MEM", "-Xmx1g");
-      String[] options = plain ? new String[] {"--plain"} : new String[0];
       long begin = System.nanoTime();
-      try (RealCluster started = RealCluster.up(home, servers, environment, options)) {
-        cluster = started;
+      try (RealCluster started = BenchServers.up(home, servers, "-Xmx1g", List.of())) {
+        cluster = BenchServers.administrator(started, servers);
         awaitNotes(begin);
         record(Row.START, secondsSince(begin));
         // The pages are in this process, and reading their lists is work too.
@@ -227,7 +224,7 @@ public final class TreeBench {
           measureRows();
           attempt(name + ", heap", this::measureHeap);
         }
-        restart();
+        restart(started);
       }
     }
 
@@ -402,7 +399,7 @@ public final class TreeBench {
       }
     }
 
-    private void restart() throws IOException, InterruptedException {
+    private void restart(RealCluster started) throws IOException, InterruptedException {
       String last = String.valueOf(servers);
       try {
         cluster.script("stop", last);
@@ -412,6 +409,10 @@ public final class TreeBench {
       }
       long begin = System.nanoTime();
       cluster.script("start", last);
+      if (plain) {
+        // Only a cluster keeps the login.
+        cluster = BenchServers.administrator(started, servers);
+      }
       cluster.await(
           "a note from the restarted server",
           LIMIT_SECONDS,

@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,10 +30,18 @@ final class Watcher implements AutoCloseable {
   private static final Gson GSON = new Gson();
   private static final int WAIT_SECONDS = 120;
   private static final int PING_SECONDS = 10;
+  private static final List<String> ERRORS =
+      List.of("\"op\":\"ERROR_INFO\"", "\"op\":\"AUTH_INFO\"");
 
   private final WebSocket socket;
   private final JsonObject ticket;
   private final List<Expected> expected = new CopyOnWriteArrayList<>();
+
+  /** Gets messages only if {@link #scripted}. Otherwise it has nothing to wait for. */
+  private final PageProtocol script = new PageProtocol();
+
+  private volatile boolean scripted;
+  private volatile boolean failsOnErrors;
 
   Watcher(HttpClient http, RealCluster cluster, int server, JsonObject ticket) {
     String url = cluster.url(server);
@@ -45,13 +54,31 @@ final class Watcher implements AutoCloseable {
     pingLater();
   }
 
+  /** From now on, speaks as the script that a cluster adds to its pages. */
+  void useScript() throws IOException, InterruptedException {
+    scripted = true;
+    CompletableFuture<Long> greeted = next("!ready");
+    send(PageProtocol.HELLO);
+    at(greeted);
+  }
+
+  /** Completes when the script may send the next change; without the script, at once. */
+  CompletableFuture<Long> done() {
+    return script.done();
+  }
+
+  /** Completes when all changes since the opening are saved; without the script, at once. */
+  CompletableFuture<Long> saved() {
+    return script.saved();
+  }
+
   /** Each page sends PING every ten seconds. Without it, the server closes idle connections. */
   private void pingLater() {
     CompletableFuture.delayedExecutor(PING_SECONDS, TimeUnit.SECONDS)
         .execute(
             () -> {
               if (!socket.isOutputClosed()) {
-                say("PING", new JsonObject());
+                say("PING", null);
                 pingLater();
               }
             });
@@ -59,12 +86,7 @@ final class Watcher implements AutoCloseable {
 
   /** From now on, an error of the server ends each wait, because it replaces the answer. */
   void failOnErrors() {
-    next(
-        error -> {
-          expected.forEach(each -> each.came.completeExceptionally(new IOException(error)));
-          failOnErrors();
-        },
-        "\"op\":\"ERROR_INFO\"");
+    failsOnErrors = true;
   }
 
   /** Requests the list of notes, as each page does when it is opened, and waits for it. */
@@ -145,8 +167,15 @@ final class Watcher implements AutoCloseable {
     message.add("data", data);
     message.add("principal", ticket.get("principal"));
     message.add("ticket", ticket.get("ticket"));
-    message.addProperty("roles", "[]");
-    socket.sendText(GSON.toJson(message), true).join();
+    message.add("roles", ticket.get("roles"));
+    if (scripted) {
+      script.mark(message);
+    }
+    send(GSON.toJson(message));
+  }
+
+  private synchronized void send(String text) {
+    socket.sendText(text, true).join();
   }
 
   /** The arrival time ({@link System#nanoTime}) of the next message that contains all parts. */
@@ -198,19 +227,31 @@ final class Watcher implements AutoCloseable {
       text.append(part);
       if (last) {
         long now = System.nanoTime();
-        // Some Zeppelin releases write a space after the colon.
-        String whole = text.toString().replace("\": ", "\":");
+        String whole = text.toString();
         text.setLength(0);
-        for (Expected each : expected) {
-          if (each.parts.stream().allMatch(whole::contains)) {
-            expected.remove(each);
-            each.reader.accept(whole);
-            each.came.complete(now);
-          }
+        try {
+          Optional<String> message = scripted ? script.receive(whole) : Optional.of(whole);
+          // Some Zeppelin releases write a space after the colon.
+          message.ifPresent(present -> hear(present.replace("\": ", "\":"), now));
+        } catch (IOException e) {
+          lost(e);
         }
       }
       from.request(1);
       return null;
+    }
+
+    private void hear(String message, long now) {
+      if (failsOnErrors && ERRORS.stream().anyMatch(message::contains)) {
+        lost(new IOException(message));
+      }
+      for (Expected each : expected) {
+        if (each.parts.stream().allMatch(message::contains)) {
+          expected.remove(each);
+          each.reader.accept(message);
+          each.came.complete(now);
+        }
+      }
     }
 
     @Override

@@ -98,9 +98,11 @@ final class Promises {
     return List.of(noteId, server.substring(0, server.indexOf(':')));
   }
 
-  private void changedUnasked(String noteId, Optional<String> former, Optional<String> path) { scheduler.broken("No user has changed note " + noteId + " from " + former + " to " + path); }
+  private void changedUnasked(String noteId, Optional<String> former, Optional<String> path) {
+    scheduler.broken("No user has changed note " + noteId + " from " + former + " to " + path);
+  }
 
-private void checkChange(String noteId, MetadataView before, Optional<TreeCommand> cause) {
+  private void checkChange(String noteId, MetadataView before, Optional<TreeCommand> cause) {
     Optional<String> former = before.notes().path(noteId);
     Optional<String> path = newest.notes().path(noteId);
     if (path.equals(former)) {

@@ -179,7 +179,9 @@ public class SimulationTest {
     assertFinds(
         " is lost, the file has | has two files: ",
         "SimulatedFiles.move",
-        "Promises.checkPlace", "Promises.changedUnasked", "User.reload");
+        "Promises.checkPlace",
+        "Promises.changedUnasked",
+        "User.reload");
   }
 
   @Category(Slow.class)
