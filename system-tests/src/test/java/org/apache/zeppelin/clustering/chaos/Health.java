@@ -4,10 +4,15 @@ package org.apache.zeppelin.clustering.chaos;
 import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** Waits until servers are online and have the same metadata. */
@@ -119,52 +124,48 @@ final class Health {
         && notes.get("lostNotes").getAsInt() == 0;
   }
 
-  /**
-   * Returns "OK", the log index and a digest of the metadata that the server has applied; null
-   * without an answer.
-   */
-  private String[] state(int server) {
+  /** Returns the words of the answer of the server's agent; null without an answer. */
+  private String[] ask(int server, String question) {
     try (AgentClient agent = new AgentClient(servers.agentAddress(server), ANSWER_MILLIS)) {
-      String[] answer = agent.open() ? agent.ask("STATE") : new String[] {"ERR"};
+      String[] answer = agent.open() ? agent.ask(question) : new String[] {"ERR"};
       return answer[0].equals("OK") ? answer : null;
     }
   }
 
   /**
-   * Waits until these servers have applied the highest log index that one of them has at the start.
-   * Returns false after the time limit.
+   * Waits until these servers have applied the highest log index that a majority reports at the
+   * start. Returns what is missing after the time limit; empty if nothing is.
    */
-  boolean awaitSame(List<Integer> asked, int seconds) throws InterruptedException {
-    long[] wanted = {0};
-    boolean all =
-        await(
-            seconds,
-            () -> {
-              for (int server : asked) {
-                String[] state = state(server);
-                if (state == null) {
-                  return false;
-                }
-                wanted[0] = Math.max(wanted[0], Long.parseLong(state[1]));
-              }
-              return true;
-            });
-    return all
-        && await(
-            seconds,
-            () -> {
-              for (int server : asked) {
-                String[] state = state(server);
-                if (state == null || Long.parseLong(state[1]) < wanted[0]) {
-                  return false;
-                }
-              }
-              return true;
-            });
+  String lag(List<Integer> awaited, int seconds) throws InterruptedException {
+    return lag(servers.all(), awaited, seconds, server -> ask(server, "INDEX"));
   }
 
-  boolean awaitCaughtUp(int server, int seconds) throws InterruptedException {
-    return awaitSame(servers.all(), seconds);
+  static String lag(
+      List<Integer> all, List<Integer> awaited, int seconds, IntFunction<String[]> agents)
+      throws InterruptedException {
+    Map<Integer, Long> indexes = new TreeMap<>();
+    Consumer<Integer> read =
+        server -> {
+          String[] answer = agents.apply(server);
+          if (answer != null) {
+            indexes.put(server, Long.valueOf(answer[1]));
+          }
+        };
+    Question answered =
+        () -> {
+          all.forEach(read);
+          return indexes.size() > all.size() / 2 && indexes.keySet().containsAll(awaited);
+        };
+    if (!await(seconds, answered)) {
+      return "only the servers " + indexes.keySet() + " answer";
+    }
+    long wanted = Collections.max(indexes.values());
+    Question reached =
+        () -> {
+          awaited.forEach(read);
+          return awaited.stream().allMatch(server -> indexes.get(server) >= wanted);
+        };
+    return await(seconds, reached) ? "" : "log index " + wanted + " is not reached: " + indexes;
   }
 
   /**
@@ -180,7 +181,7 @@ final class Health {
               Set<String> indexes = new HashSet<>();
               seen.clear();
               for (int server : servers.all()) {
-                String[] state = state(server);
+                String[] state = ask(server, "STATE");
                 if (state == null) {
                   seen.add("server " + server + " does not answer");
                   return false;

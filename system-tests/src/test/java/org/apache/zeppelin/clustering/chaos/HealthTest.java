@@ -9,6 +9,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.Test;
 
 public class HealthTest {
@@ -42,6 +44,28 @@ public class HealthTest {
   public void reportsFromBeforeTheLossOfTheDiskDoNotCount() {
     assertFalse(hasNotes("09:00:00", "10:00:01", true, 0));
     assertFalse(hasNotes("10:00:05", "09:59:59", true, 0));
+  }
+
+  @Test
+  public void aServerIsNotBlamedForTheSilenceOrLagOfAnother() throws InterruptedException {
+    assertEquals("", lagOfFirst(Map.of(1, 7, 2, 7)));
+    assertEquals("", lagOfFirst(Map.of(1, 7, 2, 7, 3, 6)));
+  }
+
+  @Test
+  public void lagIsToldApartFromSilence() throws InterruptedException {
+    assertEquals(
+        "log index 7 is not reached: {1=6, 2=6, 3=7}", lagOfFirst(Map.of(1, 6, 2, 6, 3, 7)));
+    assertEquals("only the servers [2, 3] answer", lagOfFirst(Map.of(2, 7, 3, 7)));
+    assertEquals("only the servers [1] answer", lagOfFirst(Map.of(1, 7)));
+  }
+
+  private static String lagOfFirst(Map<Integer, Integer> indexes) throws InterruptedException {
+    return Health.lag(
+        List.of(1, 2, 3),
+        List.of(1),
+        0,
+        n -> indexes.containsKey(n) ? new String[] {"OK", indexes.get(n).toString()} : null);
   }
 
   @Test

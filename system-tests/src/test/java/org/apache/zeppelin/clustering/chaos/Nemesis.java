@@ -176,6 +176,9 @@ final class Nemesis {
         servers.signal(first, "TERM");
         if (!servers.awaitEnd(first, 30)) {
           findings.violation("SIGTERM ends a server in 30 s", "server " + first + " still runs");
+          // The JVM prints its threads to console.log, which shows what the stop waits for.
+          servers.signal(first, "QUIT");
+          servers.awaitEnd(first, 5);
           servers.kill(first);
         }
         last(fault);

@@ -98,7 +98,7 @@ final class Storage {
     Segments segments = new Segments(servers.raftDir(server));
     try {
       // While another server lags behind, the only other copy of an entry may be in this file.
-      if (!health.awaitSame(others(server), SYNC_SECONDS)) {
+      if (!health.lag(others(server), SYNC_SECONDS).isEmpty()) {
         findings.count("damages left out");
         restart.accept(server);
         return;
@@ -144,9 +144,12 @@ final class Storage {
    */
   private void awaitWhole(int server, Instant stopped, Segments segments, String what)
       throws InterruptedException {
+    long started = findings.millis();
+    String lag = health.lag(List.of(server), CATCH_UP_SECONDS);
+    findings.most("longest wait for metadata after a repair, ms", findings.millis() - started);
     String lacking = "";
-    if (!health.awaitCaughtUp(server, CATCH_UP_SECONDS)) {
-      lacking = "metadata";
+    if (!lag.isEmpty()) {
+      lacking = "metadata (" + lag + ")";
     } else if (!health.awaitNotes(List.of(server), stopped, NOTES_SECONDS)) {
       // First: a server that has started compares all notes with its disk, which can take minutes.
       lacking = "notes";

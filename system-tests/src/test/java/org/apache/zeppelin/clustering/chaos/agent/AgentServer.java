@@ -33,8 +33,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  * <p>Requests and answers have one line each. {@code GET key}: {@code OK version value}, with
  * version 0 for an absent key. {@code PUT key value}: {@code OK}. {@code CAS key version value}:
  * {@code OK}, or {@code NO} if the key has another version. {@code STATE}: {@code OK index digest}
- * of all that this server has applied. Any other answer begins with {@code ERR}, and leaves the
- * outcome of a change unknown.
+ * of all that this server has applied. {@code INDEX}: {@code OK index}, without the cost of a
+ * digest. Any other answer begins with {@code ERR}, and leaves the outcome of a change unknown.
  */
 final class AgentServer {
 
@@ -77,6 +77,8 @@ final class AgentServer {
               Command.compareAndSet(
                   new CompareAndSetCommand(words[1], Long.parseLong(words[2]))
                       .setValue(value(words[3]))));
+        case "INDEX":
+          return "OK " + metadata.local().index();
         case "STATE":
           return state();
         default:
