@@ -14,8 +14,7 @@ import org.apache.zeppelin.clustering.search.OpenedNotes;
 
 /**
  * Lets this server read notes that it does not own, and removes them from memory afterwards. Never
- * replaces the note of an owner. A note stays while a request reads it: Zeppelin would load it
- * again without the users of its paragraphs. Any thread may call.
+ * replaces the note of an owner. A note stays while a request reads it. Any thread may call.
  */
 public final class UnownedNotes {
 

@@ -85,6 +85,13 @@ final class OwnNotes {
   void joined() {
     if (repo != null) {
       ClusterMember joined = member.get();
+      repo.afterRead(
+          (note, json) -> {
+            // A claim or a newer text replaces the note in memory, also during a request.
+            if (joined.openNotes().unowned().isBeingRead(note.getId())) {
+              joined.localNotes().users().parsed(note, json);
+            }
+          });
       Optional<Path> directory = services.settings().storage().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.bytebuddy.ByteBuddy;
@@ -49,6 +50,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   private final NotebookRepo former;
   private final Supplier<NoteWriter> writer;
   private final Supplier<NoteSaver> saver;
+  private volatile BiConsumer<Note, String> afterRead = (note, json) -> {};
 
   /**
    * @param former the storage that Zeppelin's settings name
@@ -65,6 +67,13 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     this.former = former;
     this.writer = writer;
     this.saver = saver;
+  }
+
+  /**
+   * The step gets each note that is read, with its JSON, before the caller. It gets no revision.
+   */
+  public void afterRead(BiConsumer<Note, String> step) {
+    afterRead = step;
   }
 
   /** The storage that Zeppelin's settings name. */
@@ -118,15 +127,18 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   @Override
   public Note get(String noteId, String notePath, AuthenticationInfo subject) throws IOException {
-    return parse(noteId, notePath, storage.read(noteId));
+    String json = new String(storage.read(noteId), StandardCharsets.UTF_8);
+    Note note = parse(noteId, notePath, json);
+    afterRead.accept(note, json);
+    return note;
   }
 
   Note parse(String noteId, String json) throws IOException {
     return zeppelin.parse(former, noteId, json);
   }
 
-  private Note parse(String noteId, String notePath, byte[] text) throws IOException {
-    Note note = parse(noteId, new String(text, StandardCharsets.UTF_8));
+  private Note parse(String noteId, String notePath, String json) throws IOException {
+    Note note = parse(noteId, json);
     // The text of a copied note contains the id of its original.
     note.setId(noteId);
     note.setPath(notePath);
@@ -136,7 +148,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   @Override
   public Note get(String noteId, String notePath, String revId, AuthenticationInfo subject)
       throws IOException {
-    return parse(noteId, notePath, storage.read(noteId, revId));
+    return parse(noteId, notePath, new String(storage.read(noteId, revId), StandardCharsets.UTF_8));
   }
 
   @Override

@@ -102,11 +102,19 @@ public final class ParagraphUsers {
     return note;
   }
 
+  /**
+   * Gives a note its users before Zeppelin has it in memory, whichever thread has parsed it. A
+   * request that reads without a claim can get this object at once.
+   */
+  public void parsed(Note note, String json) {
+    keep(restore(note.getId(), note), json, committed(metadata.local(), note.getId()));
+  }
+
   static List<String> committed(MetadataView view, String noteId) {
     return names(view.get(Keys.paragraphUsers(noteId)));
   }
 
-  /** Gives a note that the import has parsed the committed names from its file again. */
+  /** Gives a note that was just parsed the committed names from its file again. */
   static void keep(Note note, String json, List<String> committed) {
     if (committed.isEmpty()) {
       return;
@@ -114,7 +122,10 @@ public final class ParagraphUsers {
     JsonArray stored = new Gson().fromJson(json, JsonObject.class).getAsJsonArray("paragraphs");
     for (int i = 0; i < note.getParagraphCount(); i++) {
       JsonElement user = stored.get(i).getAsJsonObject().get("user");
-      if (user != null && user.isJsonPrimitive() && committed.contains(user.getAsString())) {
+      if (user != null
+          && user.isJsonPrimitive()
+          && committed.contains(user.getAsString())
+          && !user.getAsString().equals(note.getParagraph(i).getUser())) {
         note.getParagraph(i).setAuthenticationInfo(new AuthenticationInfo(user.getAsString()));
       }
     }

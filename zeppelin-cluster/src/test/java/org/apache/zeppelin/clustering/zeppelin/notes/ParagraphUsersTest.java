@@ -3,11 +3,14 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +27,8 @@ import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -111,7 +116,7 @@ public class ParagraphUsersTest {
   /**
    * Reads a file with the steps of the hook, which sees the stored user before Zeppelin's reset.
    */
-  private Note read(String noteId, String file) throws IOException {
+  private static Note parse(String noteId, String file) throws IOException {
     Note read = Note.fromJson(noteId, file);
     List<?> stored = (List<?>) GSON.fromJson(file, Map.class).get("paragraphs");
     String user = (String) ((Map<?, ?>) stored.get(0)).get("user");
@@ -119,7 +124,22 @@ public class ParagraphUsersTest {
     Runnable afterReset = Recovery.remember(read);
     read.postProcessParagraphs();
     afterReset.run();
-    return users.restore(noteId, read);
+    return read;
+  }
+
+  private Note read(String noteId, String file) throws IOException {
+    return users.restore(noteId, parse(noteId, file));
+  }
+
+  /** The paragraph as Zeppelin gets it from the storage, and shows it to all threads. */
+  private Paragraph loaded(String file, Note parsed) throws IOException {
+    OwnStorage storage = mock(OwnStorage.class);
+    when(storage.read(ID)).thenReturn(file.getBytes(StandardCharsets.UTF_8));
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    when(zeppelin.parse(null, ID, file)).thenReturn(parsed);
+    OwnNotebookRepo repo = new OwnNotebookRepo(storage, zeppelin, null, () -> null);
+    repo.afterRead(users::parsed);
+    return repo.get(ID, "/name", AuthenticationInfo.ANONYMOUS).getParagraph(0);
   }
 
   private String userIn(String file) throws IOException {
@@ -176,6 +196,24 @@ public class ParagraphUsersTest {
 
     assertEquals(fields(note), fields(next));
     assertEquals(fields(paragraph), fields(next.getParagraph(0)));
+  }
+
+  @Test
+  public void aReaderWhoseNoteAClaimHasDroppedLoadsItsUsers() throws IOException {
+    String file = save();
+    String edited = file.replace("\"ann\"", "\"bob\"");
+
+    assertEquals("ann", loaded(file, Note.fromJson(ID, file)).getUser());
+    assertEquals("anonymous", loaded(edited, Note.fromJson(ID, edited)).getUser());
+  }
+
+  @Test
+  public void theNoteOfAClaimHasUsersAndRolesBeforeAReaderCanSeeIt() throws IOException {
+    String file = save();
+
+    assertEquals(
+        List.of("staff", "ann"),
+        loaded(file, parse(ID, file)).getAuthenticationInfo().getUsersAndRoles());
   }
 
   @Test
