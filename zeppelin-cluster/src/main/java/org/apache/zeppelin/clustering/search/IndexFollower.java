@@ -53,8 +53,12 @@ public final class IndexFollower {
   /** The search index of this server. */
   @FunctionalInterface
   public interface Index {
-    /** Replaces all entries of a note by its stored text. */
-    void refresh(String noteId) throws IOException;
+    /**
+     * Replaces all entries of a note by its stored text.
+     *
+     * @return false if the note is in use for a moment; the next run tries again
+     */
+    boolean refresh(String noteId) throws IOException;
 
     /** Makes the refreshed entries survive a crash. */
     default void commit() {}
@@ -85,6 +89,7 @@ public final class IndexFollower {
     List<Command> removals = new ArrayList<>();
     boolean indexed = false;
     for (String noteId : due.stream().limit(NOTES_PER_RUN).collect(Collectors.toList())) {
+      due.remove(noteId);
       long opened = view.version(OpenedNotes.PREFIX + noteId);
       if (opened > 0 && view.version(Keys.permission(noteId)) == 0) {
         removals.add(EntryCommands.remove(OpenedNotes.PREFIX + noteId));
@@ -93,9 +98,9 @@ public final class IndexFollower {
       }
       if (Thread.currentThread().isInterrupted()) {
         // Zeppelin only logs that it could not write the index.
+        due.add(noteId);
         return false;
       }
-      due.remove(noteId);
     }
     if (indexed) {
       index.commit();
@@ -156,7 +161,10 @@ public final class IndexFollower {
       return false;
     }
     try {
-      index.refresh(noteId);
+      if (!index.refresh(noteId)) {
+        due.add(noteId);
+        return false;
+      }
       return waiting.remove(noteId);
     } catch (IOException | RuntimeException e) {
       LOG.debug("Note not indexed, retrying later note={}", noteId, e);

@@ -31,6 +31,7 @@ public class IndexFollowerTest {
   private final AppliedLog log = new AppliedLog();
   private final List<String> indexed = new ArrayList<>();
   private final Set<String> unreadable = new HashSet<>();
+  private final Set<String> inUse = new HashSet<>();
   private IndexFollower follower;
 
   public IndexFollowerTest(boolean own) {
@@ -67,7 +68,7 @@ public class IndexFollowerTest {
               if (unreadable.contains(noteId)) {
                 throw new IOException("on purpose");
               }
-              indexed.add(noteId);
+              return !inUse.contains(noteId) && indexed.add(noteId);
             });
   }
 
@@ -114,6 +115,19 @@ public class IndexFollowerTest {
     release("n1");
     restart();
     assertEquals(List.of("n1"), run(1));
+  }
+
+  @Test
+  public void aNoteThatWasInUseIsIndexedByTheNextRun() throws IOException {
+    inUse.add("n1");
+    for (String noteId : List.of("n1", "n2")) {
+      edit(noteId);
+      release(noteId);
+    }
+    assertEquals(List.of("n2"), run(3));
+    inUse.clear();
+    assertEquals(List.of("n1"), run(1));
+    assertTrue("nothing is left", follower.run());
   }
 
   @Test

@@ -104,8 +104,8 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
             stateFile(services.settings()),
             new IndexFollower.Index() {
               @Override
-              public void refresh(String noteId) throws IOException {
-                SearchPages.this.refresh(noteId);
+              public boolean refresh(String noteId) throws IOException {
+                return SearchPages.this.refresh(noteId);
               }
 
               @Override
@@ -147,19 +147,21 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     }
   }
 
-  private void refresh(String noteId) throws IOException {
+  private boolean refresh(String noteId) throws IOException {
     SearchService present = Objects.requireNonNull(index.get(), "Zeppelin has no index yet");
     if (!notes.getNotesInfo().containsKey(noteId)) {
       throw new IOException("the note is not in the list yet");
     }
     if (!unowned.forget(noteId)) {
-      throw new IOException("a request still reads an older text");
+      // A request still reads an older text.
+      return false;
     }
     Note note = zeppelin.withNote(notes, noteId, false, fresh -> fresh);
     refreshing.writeLock().lock();
     try {
       zeppelin.removeFromIndex(present, noteId);
       zeppelin.index(present, note);
+      return true;
     } finally {
       refreshing.writeLock().unlock();
       unowned.forget(noteId);
