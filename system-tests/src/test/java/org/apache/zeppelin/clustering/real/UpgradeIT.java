@@ -118,12 +118,21 @@ public class UpgradeIT {
     }
   }
 
-  /** A used and a warm process of the older release pass through managers of both releases. */
   @Test
   public void rollingWithDrainsKeepsProcessesAndTheirRecords() throws Exception {
+    rollWithDrains("c87ebdd7");
+  }
+
+  @Test
+  public void rollingFromRelease010() throws Exception {
+    rollWithDrains("c40c2a2e");
+  }
+
+  /** A used and a warm process of the older release pass through managers of both releases. */
+  private void rollWithDrains(String commit) throws Exception {
     String[] options =
         options(
-            "c87ebdd7",
+            commit,
             "zeppelin.cluster.warm=true",
             "zeppelin.cluster.warm.memory.fraction=1",
             "zeppelin.cluster.idle.check.ms=200");
@@ -171,15 +180,15 @@ public class UpgradeIT {
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
       String reason = ann.run(2, "%idle get missing").afresh;
       assertTrue(reason, reason.contains("without use"));
-      useReleasedCommandLine(cluster);
+      useReleasedCommandLine(cluster, commit);
     }
   }
 
-  private void useReleasedCommandLine(RealCluster cluster) throws Exception {
+  private void useReleasedCommandLine(RealCluster cluster, String commit) throws Exception {
     // Only the owner can read a temporary file.
     Path login = Files.createTempFile(folder.getRoot().toPath(), "login", "");
     Files.writeString(login, "ann:spring");
-    String jar = releasedJar("c87ebdd7");
+    String jar = releasedJar(commit);
     Map<List<String>, String> expected =
         Map.of(
             List.of("servers"), ann.server(1, SERVERS).get("id").getAsString(),
