@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.services;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,15 +18,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.zeppelin.clustering.interpreters.HomeEntries;
+import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.notebook.Note;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -36,9 +44,13 @@ import org.junit.runners.Parameterized.Parameters;
 
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
- * 6b85c655, formats 2 and 3 by 59e6c84c, 4 to 7 by the commits that have added them. Each is the
- * zeppelin.cluster.dir of a single real server with one note, its permissions and a credential, as
- * a zip file in Base64. Never change them; add one for a new format.
+ * 6b85c655, formats 2 and 3 by 59e6c84c, 4 to 7 by the commits that have added them, 8 and 9 by
+ * af8c38db. Each is the zeppelin.cluster.dir of a single real server with one note, its permissions
+ * and a credential, as a zip file in Base64. Never change them; add one for a new format.
+ *
+ * <p>The servers of formats 8 and 9 were killed during a run of the note, with a waiting job of its
+ * fourth paragraph, after edits of the third and the fourth. Format 8 also has the file of the
+ * shared storage, as {@code kept.zpln}.
  */
 @RunWith(Parameterized.class)
 public class ReleasedDataTest {
@@ -46,13 +58,15 @@ public class ReleasedDataTest {
   /** The address of a server is part of its data. Its port is this one plus the format. */
   private static final int PORT = 8_310;
 
+  private static final String GROUP = "sample-shared_process";
+
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
   @Parameter public int format;
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, Format.PATCHES).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
@@ -104,15 +118,52 @@ public class ReleasedDataTest {
         Entry end = metadata.local().list(Keys.PROCESS_END_PREFIX).get(0);
         assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
+      String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
       if (settings.storage().own()) {
-        String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
         OwnStorage storage = services.storage().orElseThrow();
         assertEquals(Map.of(note, "/team/kept"), storage.list());
         assertTrue(new String(storage.read(note), StandardCharsets.UTF_8).contains("%md kept"));
       }
+      if (format >= Format.JOBS) {
+        assertHomeAndConfAreThere(metadata.local());
+        assertJobsAreThere(services, note);
+      }
     } finally {
       services.close();
     }
+  }
+
+  private static void assertHomeAndConfAreThere(MetadataView view) {
+    assertEquals(List.of("localhost"), HomeEntries.machines(view, "shared_process"));
+    Entry conf = view.get(Keys.CONF_PREFIX + GROUP).orElseThrow();
+    assertEquals("green", conf.getValue().getConf().getProperties().getChanged().get("colour"));
+  }
+
+  private void assertJobsAreThere(ClusterServices services, String noteId) throws IOException {
+    String json =
+        services.storage().isPresent()
+            ? new String(services.storage().get().read(noteId), StandardCharsets.UTF_8)
+            : Files.readString(home.getRoot().toPath().resolve("cluster/kept.zpln"));
+    Note note = Note.fromJson(noteId, json);
+    StoredJobs.restore(note, json);
+    JobList jobs = StoredJobs.of(note).orElseThrow();
+    assertEquals(services.clusterId() + " " + noteId, jobs.origin());
+
+    JobRecord job = Iterables.getOnlyElement(jobs.all());
+    assertEquals(note.getParagraph(3).getId(), job.paragraphId());
+    assertEquals("anonymous", job.user());
+    assertEquals("%sample sleep 500000", job.code().text());
+    assertEquals(Map.of("city", "Rome"), job.code().values());
+    assertEquals(GROUP, job.group());
+    assertEquals("shared_session", job.session());
+    assertTrue(job.wasPermitted());
+    assertTrue(job.idInProcess().isPresent());
+    assertTrue(
+        job.isFor(services.metadata().local().get(Keys.process(GROUP)).orElseThrow().getEpoch()));
+
+    RunCode run = Iterables.getOnlyElement(jobs.runs().values());
+    assertEquals("%sample echo edited", note.getParagraph(2).getText());
+    assertEquals("%sample echo started", run.of(note.getParagraph(2).getId()).orElseThrow().text());
   }
 
   @Test
