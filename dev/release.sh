@@ -12,7 +12,7 @@ usage: dev/release.sh TAG
 Creates in target/release: the archives of the binaries and of the source, their checksums, and the
 changes of this release as notes.md. Builds the tag in two folders, and fails if the binaries differ.
 
-The tag is v and the version in pom.xml, such as v0.1.0. The working tree must be clean. Runs no
+The tag is v and the version in pom.xml, such as v0.2.0. The working tree must be clean. Runs no
 tests: see CONTRIBUTING.md.
 USAGE
 }
