@@ -98,10 +98,6 @@ final class Promises {
     return List.of(noteId, server.substring(0, server.indexOf(':')));
   }
 
-  private void changedUnasked(String noteId, Optional<String> former, Optional<String> path) {
-    scheduler.broken("No user has changed note " + noteId + " from " + former + " to " + path);
-  }
-
   private void checkChange(String noteId, MetadataView before, Optional<TreeCommand> cause) {
     Optional<String> former = before.notes().path(noteId);
     Optional<String> path = newest.notes().path(noteId);
@@ -114,7 +110,7 @@ final class Promises {
         removed.add(noteId);
       }
     } else if (former.isPresent() && before.notes().draftSession(noteId).isEmpty()) {
-      changedUnasked(noteId, former, path);
+      scheduler.broken("No user has changed note " + noteId + " from " + former + " to " + path);
     }
     if (path.isPresent()) {
       paths.computeIfAbsent(noteId, id -> new HashSet<>()).add(path.get());

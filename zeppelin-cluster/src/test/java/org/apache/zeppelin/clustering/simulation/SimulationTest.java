@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.Iterables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.Slow;
@@ -18,11 +19,14 @@ public class SimulationTest {
   private static final long SEED = Long.getLong("simulation.seed", 1);
   private static final long STEPS = Long.getLong("simulation.steps", 1_000_000);
 
+  private static long seeds(long steps) {
+    return Math.max(1, steps / Simulation.STEPS_OF_A_SEED);
+  }
+
   private static List<Outcome> run(
       Class<? extends LongConsumer> scenario, long total, String... without) throws Exception {
     long start = System.nanoTime();
-    long seeds = Math.max(1, total / Simulation.STEPS_OF_A_SEED);
-    List<Outcome> outcomes = new Simulation(scenario, without).run(SEED, seeds);
+    List<Outcome> outcomes = new Simulation(scenario, without).run(SEED, seeds(total));
     long steps = outcomes.stream().mapToLong(outcome -> outcome.steps).sum();
     System.out.printf(
         "Simulated %d steps of %s, %.0f/s, disabled methods %s; %s%n",
@@ -40,8 +44,18 @@ public class SimulationTest {
 
   private static void assertFinds(
       Class<? extends LongConsumer> scenario, String defect, String... without) throws Exception {
-    String last = Iterables.getLast(run(scenario, STEPS, without)).toString();
-    assertTrue(last, last.matches("(?s).*(" + defect + ").*"));
+    Simulation simulation = new Simulation(scenario, without);
+    List<Outcome> others = new ArrayList<>();
+    // In some seeds, another check is the first to notice the defect.
+    for (long seed = SEED; seed < SEED + seeds(STEPS); seed++) {
+      Outcome outcome = simulation.run(seed);
+      if (outcome.toString().matches("(?s).*(" + defect + ").*")) {
+        System.out.println("Without " + List.of(without) + ": " + outcome);
+        return;
+      }
+      others.add(outcome);
+    }
+    throw new AssertionError("No seed shows '" + defect + "': " + others);
   }
 
   private static List<Outcome> assertHolds(Class<? extends LongConsumer> scenario, long steps)
@@ -175,12 +189,11 @@ public class SimulationTest {
   @Test
   public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
     // A note is saved at its new path, although its file has not left the former one. The
-    // check of the place, and the listings of a start or a reload, would notice that earlier.
+    // check of the place and a reload would notice that earlier.
     assertFinds(
         " is lost, the file has | has two files: ",
         "SimulatedFiles.move",
         "Promises.checkPlace",
-        "Promises.changedUnasked",
         "User.reload");
   }
 
