@@ -137,7 +137,7 @@ public class ParagraphUsersTest {
     when(storage.read(ID)).thenReturn(file.getBytes(StandardCharsets.UTF_8));
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, ID, file)).thenReturn(parsed);
-    OwnNotebookRepo repo = new OwnNotebookRepo(storage, zeppelin, null, () -> null);
+    OwnNotebookRepo repo = new OwnNotebookRepo(storage, zeppelin, null, () -> null, () -> null);
     repo.afterRead(users::parsed);
     return repo.get(ID, "/name", AuthenticationInfo.ANONYMOUS).getParagraph(0);
   }
