@@ -434,6 +434,9 @@ main() {
   ! $verify || ask_module
   install_module
   say "zeppelin-cluster $version is installed in $home: restart Zeppelin to use it"
+  [[ ${jars[0]:-zeppelin-cluster-$version.jar} == "zeppelin-cluster-$version.jar" ]] ||
+    say "Restart this server before you install on the next one. Until then, interpreter processes" \
+      "of this machine lose their shared values (z.put) if another server takes them over"
   [[ ! -f $conf/interpreter.json ]] ||
     say "If this server brings notes into a new cluster, their work is held on this machine, because" \
       "it may need its files and packages: see 'zeppelin-cluster homes --help'"

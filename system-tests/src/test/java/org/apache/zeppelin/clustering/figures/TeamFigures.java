@@ -16,8 +16,8 @@ public final class TeamFigures {
   /** The limit for "one fsync time": a result above it is closer to two. */
   private static final double ONE_FSYNC = 1.5;
 
-  private static final Map<String, Integer> TIMES_PLAIN =
-      Map.of(TeamWindow.BUSIEST, 1, TeamWindow.RUN, 2, TeamWindow.EDIT, 4);
+  private static final Map<String, Double> TIMES_PLAIN =
+      Map.of(TeamWindow.BUSIEST, 1.3, TeamWindow.RUN, 1.5, TeamWindow.EDIT, 2.0);
   private static final Map<String, Double> LIMITS =
       Map.of(
           TeamWindow.JIT,
@@ -52,7 +52,7 @@ public final class TeamFigures {
       double plain = known.getOrDefault(title(1, period, fsyncMillis) + row, 0.0);
       if (plain > 0) {
         report.add(name, unit, value, "a plain Zeppelin", plain);
-        if (settled && fsyncMillis == 0 && TIMES_PLAIN.containsKey(row)) {
+        if (!period.equals(IDLE) && fsyncMillis == 0 && TIMES_PLAIN.containsKey(row)) {
           report.atMostTimes(name, TIMES_PLAIN.get(row));
         }
       } else {

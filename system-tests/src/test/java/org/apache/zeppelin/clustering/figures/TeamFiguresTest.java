@@ -67,11 +67,12 @@ public class TeamFiguresTest {
     settled(5, 0, 6, 6);
     assertReports(
         "busiest server 40 ms an action 2 times a plain Zeppelin: 20",
-        "goal, at most 1 times baseline: MISSED");
-    assertReports("6 ms 3 times a plain Zeppelin: 2 goal, at most 4 times baseline: met");
+        "goal, at most 1.30 times baseline: MISSED");
+    assertReports("6 ms 3 times a plain Zeppelin: 2 goal, at most 2 times baseline: MISSED");
+    assertReports("9 ms 1 times a plain Zeppelin: 9 goal, at most 1.50 times baseline: met");
     assertReports("an edit, median, waits for 3 fsync times goal, at most 1.50: MISSED");
     assertReports("0.75 times 3 servers: 40");
-    assertFalse(report.text().replaceAll("\\s+", " ").contains("at most 1 times baseline: met"));
+    assertFalse(report.text().replaceAll("\\s+", " ").contains("at most 1.30 times baseline: met"));
   }
 
   @Test

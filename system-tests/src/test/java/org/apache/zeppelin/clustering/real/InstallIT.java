@@ -120,7 +120,8 @@ public class InstallIT extends InstallScripts {
     Map<String, String> before = digest(home);
     install(module("1.0"), "--set", "zeppelin.cluster.addr=a:1");
     for (String version : List.of("1.1-SNAPSHOT", "0.9")) {
-      install(module(version));
+      assertTrue(install(module(version)).contains("z.put"));
+      assertFalse(install(module(version)).contains("z.put"));
       assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
       assertTrue(start(home).get("server").contains("-" + version + ".jar"));
       assertEquals("a:1", start(home).get("cluster"));

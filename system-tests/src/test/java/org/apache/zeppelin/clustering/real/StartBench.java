@@ -224,6 +224,9 @@ public final class StartBench {
       try {
         measure(row);
       } catch (IOException e) {
+        if (!plain) {
+          throw e;
+        }
         failures++;
         System.err.println("Repeating the row " + row + ": " + e + "; cause: " + e.getCause());
         measure(row);

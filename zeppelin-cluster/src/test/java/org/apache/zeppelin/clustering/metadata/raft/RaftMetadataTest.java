@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -236,6 +237,7 @@ public class RaftMetadataTest {
 
   @Test
   public void closingEndsAllThreads() throws Exception {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3).startAll()) {
       commit(cluster.follower(), put("note/a", "x"));
       cluster.follower().watch(new RecordingListener());
@@ -244,6 +246,6 @@ public class RaftMetadataTest {
         "the end of all metadata threads",
         () ->
             Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(t -> t.getName().startsWith("metadata-")));
+                .noneMatch(t -> !earlier.contains(t) && t.getName().startsWith("metadata-")));
   }
 }
