@@ -63,6 +63,7 @@ public class SlowStorageIT {
         int server = 1 + i % SERVERS;
         JsonObject name = new JsonObject();
         name.addProperty("name", "student-" + i);
+        name.addProperty("notePath", "/student-" + i);
         clicks.add(() -> cluster.post(server, "/notebook/" + lesson, name).getAsString());
       }
       for (Future<String> clone : students.invokeAll(clicks)) {
