@@ -100,9 +100,10 @@ public class HangingDiskIT {
         owner -> !owner.isEmpty() && !owner.equals(cluster.id(sick)));
     print(role, "edits", begin);
     cluster.await("a new manager", () -> manager(other, role), manager -> manager != sick);
+    // From Zeppelin 0.11 on, a session runs one paragraph at a time.
+    on(sick, "touch " + file + ".end");
     assertEquals(pid, cluster.run(other, note, accepted.get(0)).success());
     print(role, "runs", begin);
-    on(sick, "touch " + file + ".end");
     cluster.await(
         "the end of the run",
         () -> cluster.paragraphOf(other, note, running).get("status").getAsString(),
