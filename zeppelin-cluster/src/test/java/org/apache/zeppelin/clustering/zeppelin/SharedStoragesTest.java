@@ -3,12 +3,21 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockConstruction;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
@@ -16,18 +25,29 @@ import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.StorageWatch;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Assume;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.mockito.MockedConstruction;
 
 public class SharedStoragesTest {
 
@@ -112,5 +132,46 @@ public class SharedStoragesTest {
           return null;
         });
     assertEquals("secret", read.getParagraph(0).getUserParagraph("ann").getText());
+  }
+
+  @Test
+  public void ownStorageRestoresUsersWhileARequestReadsWithoutAClaim() throws IOException {
+    Note note = new Note();
+    OwnStorage disks = mock(OwnStorage.class);
+    when(disks.read(NOTE)).thenReturn("{}".getBytes(StandardCharsets.UTF_8));
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    when(zeppelin.parse(storage, NOTE, "{}")).thenReturn(note);
+    ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
+    ParagraphUsers users = member.localNotes().users();
+    OwnNotes own = new OwnNotes(servicesWith(disks), zeppelin, new ThreadFlag(), () -> member);
+    List<NotebookRepo> repos = new ArrayList<>(List.of(storage));
+    // A real import would outlive the test.
+    try (MockedConstruction<NoteImport> imports = mockConstruction(NoteImport.class)) {
+      own.replace(repos);
+      own.joined();
+      assertEquals(1, imports.constructed().size());
+
+      repos.get(0).get(NOTE, "/plan", AuthenticationInfo.ANONYMOUS);
+      verifyNoInteractions(users);
+
+      when(member.openNotes().unowned().isBeingRead(NOTE)).thenReturn(true);
+      repos.get(0).get(NOTE, "/plan", AuthenticationInfo.ANONYMOUS);
+      verify(users).parsed(note, "{}");
+    } finally {
+      own.close();
+    }
+  }
+
+  private ClusterServices servicesWith(OwnStorage disks) {
+    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    when(configuration.getString(ConfVars.ZEPPELIN_ENCODING)).thenReturn("UTF-8");
+    when(configuration.getConfigFSDir(true)).thenReturn(folder.getRoot().getPath());
+    ClusterSettings settings = mock(ClusterSettings.class);
+    when(settings.zeppelin()).thenReturn(configuration);
+    doReturn(mock(StorageSettings.class)).when(settings).storage();
+    ClusterServices services = mock(ClusterServices.class);
+    when(services.settings()).thenReturn(settings);
+    when(services.storage()).thenReturn(Optional.of(disks));
+    return services;
   }
 }

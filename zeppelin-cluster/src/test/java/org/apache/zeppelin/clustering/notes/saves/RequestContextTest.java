@@ -1,11 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.saves;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.answerVoid;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doNothing;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -13,6 +21,7 @@ import static org.mockito.Mockito.when;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
@@ -20,9 +29,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
+import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.NoteManager;
+import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -328,5 +350,63 @@ public class RequestContextTest {
           assertThrows(ExecutionException.class, task::get).getCause().getMessage());
     }
     assertEquals(2, attempts);
+  }
+
+  @Test
+  public void theNoteInMemoryIsSavedAfterAFailedRestoreOfARevision() throws IOException {
+    NoteWriter writer = mock(NoteWriter.class);
+    doThrow(new IOException("no answer")).when(writer).write(eq(NOTE), any());
+    OwnNotebookRepo repo = ownRepo(writer);
+
+    assertThrows(
+        IOException.class,
+        () -> repo.setNoteRevision(NOTE, "/name", "revision", AuthenticationInfo.ANONYMOUS));
+
+    assertSavedOnceByTicks();
+  }
+
+  @Test
+  public void theNoteInMemoryIsSavedAfterAFailedImport() throws IOException {
+    NoteWriter writer = mock(NoteWriter.class);
+    // The first write adds a revision.
+    doNothing().doThrow(new IOException("no answer")).when(writer).write(eq(NOTE), any());
+    Note former = new Note();
+    former.setPath("/name");
+    NoteManager known = mock(NoteManager.class);
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    doReturn(former).when(zeppelin).withNote(eq(known), eq(NOTE), eq(false), any());
+    FileImport.Member member = mock(FileImport.Member.class, RETURNS_DEEP_STUBS);
+    doReturn(saver).when(member).saver();
+    OpenNotes open = member.openNotes();
+    doAnswer(answerVoid((String id, OwnerAction action) -> action.run()))
+        .when(open)
+        .whileAlone(eq(NOTE), any());
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    FileImport imports =
+        new FileImport(metadata, zeppelin, configuration, known, ownRepo(writer), member);
+    ByteBuffer file = ByteBuffer.wrap("{}".getBytes(UTF_8));
+    RestCall call = new RestCall(NOTE, "ann", "POST", FileImport.CALL, file, "");
+
+    assertEquals("no answer", new String(imports.handle(call).getBody(), UTF_8));
+
+    verify(member.localNotes()).reload(NOTE);
+    assertSavedOnceByTicks();
+  }
+
+  private OwnNotebookRepo ownRepo(NoteWriter writer) throws IOException {
+    OwnStorage storage = mock(OwnStorage.class);
+    when(storage.read(NOTE, "revision")).thenReturn("{}".getBytes(UTF_8));
+    Note parsed = new Note();
+    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+    when(zeppelin.parse(null, NOTE, "{}")).thenReturn(parsed);
+    return new OwnNotebookRepo(storage, zeppelin, null, () -> writer, () -> saver);
+  }
+
+  /** A write that has failed may be durable, so the storage can differ from the memory. */
+  private void assertSavedOnceByTicks() {
+    assertEquals(List.of(), stored);
+    ticks(MINUTE_TICKS);
+    assertEquals(List.of(text), stored);
   }
 }
