@@ -75,6 +75,9 @@ export class Seat {
       const value = JSON.stringify({userName: user, password: PASSWORDS[user]});
       await this.page.evaluate(`fetch('login', {method: 'POST', body: new URLSearchParams(${value})}).then(({ok}) => ok)`);
       await this.page.goto(`${url}/#/notebook/${noteId}`);
+      /* Chromium would focus the page only at the first key. Until then, no editor learns that it was left. */
+      await this.page.bringToFront();
+      await until(async () => assert.ok(await this.page.evaluate('document.hasFocus()'), 'the focus'));
       /* Animations take most of the processor time. */
       await this.page.addStyleTag({content: '*, ::before, ::after {transition: none !important; animation-duration: 0s !important}'});
       this.user = user;
