@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.Evictions;
 import org.apache.zeppelin.clustering.idle.IdleProcesses;
@@ -115,7 +116,9 @@ final class MemberInterpreters implements AutoCloseable {
             services.servers().id(),
             manager,
             groups,
-            new FormerProcesses(this::releases, configured.interpreters().closeTimeoutMillis()),
+            new FormerProcesses(
+                () -> releases(services.metadata().local()),
+                configured.interpreters().closeTimeoutMillis()),
             versions,
             launches,
             links,
@@ -275,9 +278,12 @@ final class MemberInterpreters implements AutoCloseable {
             server -> server.getState() == ServerState.ONLINE && !server.getId().equals(self));
   }
 
-  private Set<String> releases() {
-    return services.metadata().local().list(Servers.KEY_PREFIX).stream()
-        .map(entry -> entry.getValue().getServer().getRelease())
+  /** The format still names the former release when its last server has crashed. */
+  static Set<String> releases(MetadataView view) {
+    return Stream.concat(
+            Stream.of(view.format().release()),
+            view.list(Servers.KEY_PREFIX).stream()
+                .map(entry -> entry.getValue().getServer().getRelease()))
         .collect(Collectors.toSet());
   }
 

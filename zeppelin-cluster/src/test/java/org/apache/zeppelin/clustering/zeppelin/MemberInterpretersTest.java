@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
@@ -8,6 +9,8 @@ import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -34,5 +37,15 @@ public class MemberInterpretersTest {
     assertFalse(hasSuccessorAfter("a:1", ServerState.ONLINE));
     assertFalse(hasSuccessorAfter("b:1", ServerState.DRAINING));
     assertTrue(hasSuccessorAfter("c:1", ServerState.ONLINE));
+  }
+
+  @Test
+  public void theJarOfTheFormerReleaseIsTriedAfterItsLastServerHasCrashed() {
+    ServerEntry server = new ServerEntry().setId("a:1").setRelease("0.2.0");
+    servers.add(new Entry(Keys.server("a:1"), EntryValue.server(server), 1, 1, 0));
+    MetadataView view = mock(MetadataView.class);
+    when(view.list(Keys.SERVER_PREFIX)).thenReturn(servers);
+    when(view.format()).thenReturn(new Format(7, "0.1.0"));
+    assertEquals(Set.of("0.1.0", "0.2.0"), MemberInterpreters.releases(view));
   }
 }

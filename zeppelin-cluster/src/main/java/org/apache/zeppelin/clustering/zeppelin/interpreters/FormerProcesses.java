@@ -56,7 +56,7 @@ public final class FormerProcesses {
   private final long closeMillis;
 
   /**
-   * @param releases versions of this module that run on servers of the cluster
+   * @param releases versions of this module that may be installed on machines of the cluster
    * @param closeMillis how long the interpreters of a process may take to close
    */
   public FormerProcesses(Supplier<Set<String>> releases, long closeMillis) {
