@@ -34,9 +34,9 @@ final class Player {
   private boolean hasInterpreter;
   private Step step;
 
-  Player(Site site, int seed) {
+  Player(Site site, String name) {
     this.site = site;
-    this.name = "seed" + seed;
+    this.name = name;
   }
 
   /** Executes a step to its end. Throws an exception if a server refuses it. */

@@ -88,7 +88,7 @@ final class Sequences implements AutoCloseable {
     List<String> reports = new ArrayList<>();
     for (int seed = first; seed <= last; seed++) {
       long start = System.nanoTime();
-      List<Difference> differences = differences(seed);
+      List<Difference> differences = differences(seed, false);
       long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
       String result = differences.isEmpty() ? "no difference" : "differs";
       out.accept("seed " + seed + ": " + result + ", " + seconds + " s");
@@ -115,14 +115,23 @@ final class Sequences implements AutoCloseable {
     return String.join("\n", lines);
   }
 
-  private List<Difference> differences(int seed) throws InterruptedException {
-    Player plain = new Player(sites.get(0), seed);
-    Player cluster = new Player(sites.get(1), seed);
+  private List<Difference> differences(int seed, boolean again) throws InterruptedException {
+    String name = (again ? "again" : "seed") + seed;
+    Player plain = new Player(sites.get(0), name);
+    Player cluster = new Player(sites.get(1), name);
     List<Difference> all = new ArrayList<>();
     for (Step step : Sequence.of(seed)) {
       FutureTask<Void> onPlain = begin(plain, step);
       String second = failure(begin(cluster, step));
       String first = failure(onPlain);
+      // A plain Zeppelin can set a finished paragraph back to RUNNING, and then never answers.
+      boolean hangs = first != null && first.contains("no answer: HttpTimeoutException");
+      if (hangs && second == null && all.isEmpty() && !again) {
+        out.accept("seed " + seed + " begins again: the plain Zeppelin hangs at " + step);
+        plain.end();
+        cluster.end();
+        return differences(seed, true);
+      }
       if (first != null || second != null) {
         all.add(new Difference(step.toString(), "failed, so the sequence ends", first, second));
         break;
