@@ -8,9 +8,12 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
 import org.junit.Test;
@@ -49,5 +52,20 @@ public class NoteOwnersTest {
     when(servers.requireSession())
         .thenThrow(new MetadataUnavailableException("lapsed", List.of(), null));
     assertThrows(IOException.class, () -> owners.requireOwned(NOTE));
+  }
+
+  @Test
+  public void aClaimIsConfirmedOnlyIfTheLeaderHasItsVersion() throws IOException {
+    when(servers.session()).thenReturn(Optional.of("s"));
+    leaderHas(Optional.of(new Entry().setVersion(1)));
+    owners.requireConfirmed(NOTE);
+    leaderHas(Optional.of(new Entry().setVersion(2)));
+    assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));
+    leaderHas(Optional.empty());
+    assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));
+  }
+
+  private void leaderHas(Optional<Entry> entry) {
+    when(metadata.get(Keys.note(NOTE))).thenReturn(CompletableFuture.completedFuture(entry));
   }
 }
