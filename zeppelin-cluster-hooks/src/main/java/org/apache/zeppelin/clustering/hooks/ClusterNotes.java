@@ -17,8 +17,13 @@ public interface ClusterNotes {
   /** Adds a note to this server's list if another server has added it a moment ago. */
   void findNote(String noteId);
 
-  /** False while something runs in this server's copy of the note. */
-  boolean mayReload(String noteId);
+  /**
+   * Takes over a user's reload of an open note: drops it from memory, unless a request, a run or
+   * unsaved text needs it. Zeppelin then reads it like any note that it lacks.
+   *
+   * @return false if Zeppelin must reload the note itself
+   */
+  boolean reloads(String noteId);
 
   /** Whether this server's list has the note. */
   boolean isListed(String noteId);

@@ -124,7 +124,7 @@ final class NoteHooks {
             .advice("TreeHooks$Find"));
     for (String read : List.of("getNote", "processNote")) {
       hooks.add(
-          Hook.forPurpose("do not replace a note in memory while something runs in it")
+          Hook.forPurpose("do not replace a note in memory while something uses it")
               .in("notebook.NoteManager")
               .methodFrom(read, STRING, "boolean")
               .advice("NotebookHooks$ReadAgain"));

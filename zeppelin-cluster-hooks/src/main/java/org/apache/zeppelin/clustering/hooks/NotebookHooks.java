@@ -138,8 +138,8 @@ final class NotebookHooks {
   }
 
   /**
-   * A run saves the copy of the note with which it began. If a user has reloaded the note
-   * meanwhile, all edits since then would be lost (0.10.0 to 0.12.1).
+   * A run or an edit saves the copy of the note with which it began. If a user has reloaded the
+   * note meanwhile, all edits since then would be lost (0.10.0 to 0.12.1).
    */
   static final class ReadAgain {
     private ReadAgain() {}
@@ -149,7 +149,7 @@ final class NotebookHooks {
         @Advice.Argument(0) String noteId,
         @Advice.Argument(value = 1, readOnly = false) boolean reload) {
       Cluster cluster = ClusterHooks.cluster();
-      if (reload && cluster != null && !cluster.notes().mayReload(noteId)) {
+      if (reload && cluster != null && cluster.notes().reloads(noteId)) {
         reload = false;
       }
     }

@@ -142,7 +142,7 @@ public final class NoteRequests {
       case "rename":
         return Change.TREE;
       case "revision":
-        return Change.REVISION;
+        return method.equals("PUT") ? Change.RESTORE : Change.REVISION;
       default:
         return Change.NOTE;
     }

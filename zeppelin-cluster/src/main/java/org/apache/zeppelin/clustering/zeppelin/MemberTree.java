@@ -245,6 +245,11 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   @Override
+  public void save(Note note, AuthenticationInfo user) throws IOException {
+    member.localNotes().save(note, user);
+  }
+
+  @Override
   public Optional<Note> owned(String noteId) throws IOException {
     return member.openNotes().owners().keeps(noteId)
         ? member.localNotes().inMemory(noteId)

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
@@ -23,13 +24,20 @@ import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
 @TouchesZeppelin("pass on what woven code asks")
 final class NoteGateway implements ClusterNotes {
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(NoteGateway.class);
+
+  /** Short, because new requests wait meanwhile, and two reloads wait for each other. */
+  private static final long RELOAD_WAIT_MILLIS = 200;
+
   private static final Set<Change> CONFIGURING =
-      Set.of(Change.NOTE, Change.NEW_NOTE, Change.REVISION);
+      Set.of(Change.NOTE, Change.NEW_NOTE, Change.RESTORE);
 
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag reading;
@@ -48,14 +56,27 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
-  public boolean mayReload(String noteId) {
+  public boolean reloads(String noteId) {
     // The module itself reloads a note when this server becomes its owner.
-    return reading.isSet()
-        || joined
-            .present()
-            .filter(member -> member.openNotes().owners().keeps(noteId))
-            .filter(member -> member.saver().isUnsaved(noteId) || !member.localNotes().idle(noteId))
-            .isEmpty();
+    if (reading.isSet()
+        || joined.present().filter(each -> each.openNotes().owners().keeps(noteId)).isEmpty()) {
+      return false;
+    }
+    ClusterMember member = joined.await();
+    OwnerAction forget =
+        () -> {
+          if (!member.saver().isUnsaved(noteId)) {
+            member.localNotes().forget(noteId);
+          }
+        };
+    try {
+      if (member.localNotes().idle(noteId)) {
+        member.openNotes().whileAlone(noteId, RELOAD_WAIT_MILLIS, forget);
+      }
+    } catch (IOException e) {
+      LOGGER.debug("Note in use is not reloaded note={}", noteId, e);
+    }
+    return true;
   }
 
   @Override
@@ -84,15 +105,26 @@ final class NoteGateway implements ClusterNotes {
     ClusterMember member = joined.await();
     String noteId = note.getId();
     RequestContext request = member.contexts().current();
-    if (request.requester().filter(login -> login.change() == Change.REVISION).isPresent()
-        && member.localNotes().inMemory(noteId).orElse(null) != note) {
+    Optional<Note> replaced =
+        request.requester().filter(login -> login.change() == Change.RESTORE).isPresent()
+            ? member.localNotes().inMemory(noteId).filter(present -> present != note)
+            : Optional.empty();
+    if (replaced.isPresent()) {
+      if (!member.localNotes().idle(noteId)) {
+        // The run has begun during the request. The storage may have the revision already.
+        member.saver().changed(noteId);
+        throw new NoteRunsException();
+      }
       configures(note, note.getConfig());
+      zeppelin.keep(note);
     }
     OwnerAction publish = member.cron().saveBegins(note);
     // Before the receipt, which lets other threads save the note.
     member.paragraphJobs().record(note);
     Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
     Runnable succeeded = request.saveBegins(new ZeppelinNote(note));
+    // Nothing may save the former object over the revision.
+    replaced.ifPresent(former -> former.setRemoved(true));
     if (saving.call(() -> actions().save(note, subject))) {
       succeeded.run();
       jobsSaved.ifPresent(Runnable::run);
@@ -158,10 +190,7 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public void moveNote(String noteId, String path, AuthenticationInfo subject) throws IOException {
-    // A note with a new name is saved.
-    saving.run(() -> actions().moveNote(noteId, path, subject));
-    // That save publishes no schedule, and can have taken the place of one that does.
-    joined.await().wasRead(noteId);
+    actions().moveNote(noteId, path, subject);
   }
 
   @Override

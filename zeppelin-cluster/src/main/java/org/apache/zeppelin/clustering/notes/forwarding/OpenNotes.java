@@ -275,7 +275,12 @@ public final class OpenNotes implements AutoCloseable {
    * @throws IOException if the action failed or did not run, with a message for the user
    */
   public void whileAlone(String noteId, OwnerAction action) throws IOException {
-    boolean alone = uses.closeForOthers(noteId, settings.handlingMillis);
+    whileAlone(noteId, settings.handlingMillis, action);
+  }
+
+  /** As above, with another limit for the wait for other requests. */
+  public void whileAlone(String noteId, long waitMillis, OwnerAction action) throws IOException {
+    boolean alone = uses.closeForOthers(noteId, waitMillis);
     try {
       owners.requireOwned(noteId, "nothing was changed. Try again");
       if (!alone || !notes.idle(noteId)) {

@@ -18,8 +18,11 @@ public enum Change {
   /** The content of the note, with each keystroke. It is saved a moment later. */
   TYPING,
 
-  /** The request adds or restores a revision. Typed text is saved before. */
+  /** The request adds a revision. Typed text is saved before. */
   REVISION,
+
+  /** The request replaces the note by a revision. A run would save the former note over it. */
+  RESTORE,
 
   /** The request starts or cancels a run, which saves the note when its status changes. */
   RUN,

@@ -293,7 +293,9 @@ public final class PageTurn {
   }
 
   private boolean isLost() {
-    return note.isRemoved() || !all.owners.owns(note.id());
+    // A restore itself removes the object that it replaces.
+    return (note.isRemoved() && !operation.equals("SET_NOTE_REVISION"))
+        || !all.owners.owns(note.id());
   }
 
   private void tell(Outcome outcome, Map<String, ?> details) {

@@ -65,8 +65,11 @@ public final class RequestContext {
    * @throws IOException if the request must not be handled, with a message for the user
    */
   public void admit(Requester admitted) throws IOException {
-    if (admitted.change() == Change.REVISION) {
+    if (admitted.change() == Change.REVISION || admitted.change() == Change.RESTORE) {
       all.saver.flush(admitted.noteId());
+    }
+    if (admitted.change() == Change.RESTORE && !all.notes.idle(admitted.noteId())) {
+      throw new NoteRunsException();
     }
     requester = admitted;
     handling = true;

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
 import org.apache.zeppelin.clustering.notes.saves.PageTurn;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext.AfterSave;
@@ -299,6 +300,9 @@ public final class MessageRouter {
       LOGGER.info("Message refused browser={} reason={}", socket, sentence);
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
       turn.refused(sentence);
+    } else if (reason instanceof NoteRunsException) {
+      ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
+      turn.refused("");
     } else if (turn.failed(sentence)) {
       LOGGER.info("Message not handled, the page keeps it browser={} reason={}", socket, sentence);
     } else {

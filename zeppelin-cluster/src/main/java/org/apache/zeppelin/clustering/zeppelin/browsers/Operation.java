@@ -95,7 +95,8 @@ final class Operation {
         "ANGULAR_OBJECT_UPDATED",
         "ANGULAR_OBJECT_CLIENT_BIND",
         "ANGULAR_OBJECT_CLIENT_UNBIND");
-    put(table, Routing.NOTE_ID, WRITE, Change.REVISION, "CHECKPOINT_NOTE", "SET_NOTE_REVISION");
+    put(table, Routing.NOTE_ID, WRITE, Change.REVISION, "CHECKPOINT_NOTE");
+    put(table, Routing.NOTE_ID, WRITE, Change.RESTORE, "SET_NOTE_REVISION");
     put(
         table,
         Routing.NOTE_ID,

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
@@ -223,6 +224,8 @@ public final class RestGateway implements ClusterRest {
         runs.get().cancelPresent(noteId.get());
       }
       return null;
+    } catch (NoteRunsException e) {
+      return answer(409, "CONFLICT", e.getMessage());
     } catch (IOException e) {
       return unavailable(e);
     }

@@ -56,6 +56,9 @@ public final class TreeActions {
     /** Returns a note in memory; empty unless this server owns it and can read it. */
     Optional<Note> owned(String noteId) throws IOException;
 
+    /** Saves as Zeppelin does, so that schedule, jobs and search follow. */
+    void save(Note note, AuthenticationInfo user) throws IOException;
+
     /** Returns the commands that set the permissions of a user's new note. */
     List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user);
 
@@ -154,7 +157,7 @@ public final class TreeActions {
           && !former
               .map(ZeppelinTree::name)
               .equals(Optional.of(ZeppelinTree.name(local.place(note.get()))))) {
-        save(note.get(), user);
+        member.save(note.get(), user);
       }
     } catch (IOException e) {
       LOGGER.warn("Note not saved after its move note={}", noteId, e);

@@ -299,6 +299,10 @@ public final class ZeppelinNotes implements LocalNotes {
         });
   }
 
+  public void save(Note note, AuthenticationInfo user) throws IOException {
+    notes.saveNote(note, user);
+  }
+
   @Override
   public void warn(String sentence) {
     browsers.sendAll(BrowserMessage.error(sentence));

@@ -127,6 +127,11 @@ final class Release010 implements ZeppelinRelease {
     return use.with(note);
   }
 
+  @Override
+  public void keep(Note note) {
+    note.setLoaded(true);
+  }
+
   /** Replaces the object: {@code Note.unLoad} would empty it while other threads use it. */
   @Override
   public Optional<Note> drop(NoteManager notes, String noteId) {

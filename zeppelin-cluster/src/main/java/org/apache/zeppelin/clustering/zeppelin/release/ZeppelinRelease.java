@@ -62,6 +62,9 @@ public interface ZeppelinRelease {
    */
   Optional<Note> drop(NoteManager notes, String noteId);
 
+  /** Keeps the next reader from replacing a parsed note by the stored one during its save. */
+  default void keep(Note note) {}
+
   /**
    * Executes an action on a note that is completely initialised, so that its paragraphs can run.
    *

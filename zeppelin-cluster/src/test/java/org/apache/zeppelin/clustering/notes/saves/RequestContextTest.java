@@ -73,6 +73,7 @@ public class RequestContextTest {
     when(owners.owns(NOTE)).thenReturn(true);
     when(owners.keeps(NOTE)).thenReturn(true);
     when(notes.listed(NOTE)).thenReturn(true);
+    when(notes.idle(NOTE)).thenReturn(true);
     when(note.id()).thenReturn(NOTE);
     when(note.state()).thenAnswer(call -> text);
     when(server.loaded(NOTE)).thenReturn(Optional.of(note));

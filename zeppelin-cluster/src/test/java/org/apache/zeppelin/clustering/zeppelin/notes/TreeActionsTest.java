@@ -6,6 +6,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.doAnswer;
@@ -153,6 +154,7 @@ public class TreeActionsTest {
     Note note = new Note(new NoteInfo(noteId, path));
     actions.add(note, USER);
     when(member.owned(noteId)).thenReturn(Optional.of(note));
+    doAnswer(call -> actions.save(note, USER)).when(member).save(same(note), any());
     return note;
   }
 
@@ -257,6 +259,7 @@ public class TreeActionsTest {
     Note note = create("1", "/a/x");
     actions.moveNote("1", "/b/y", USER);
     assertEquals(Map.of("/b/y_1", "y"), directory.texts());
+    verify(member).save(note, USER);
 
     actions.rename(note, "z");
     note.setName("z");

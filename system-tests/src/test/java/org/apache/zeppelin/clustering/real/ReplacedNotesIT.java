@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.ClassRule;
+import org.junit.Test;
+
+/** A reload and a restored revision put another object of a note into the owner's memory. */
+public class ReplacedNotesIT {
+
+  @ClassRule
+  public static final SharedServers SHARED =
+      new SharedServers("zeppelin.cluster.notes.storage=shared");
+
+  private static final int EDITS = 100;
+  private static final int RESTORES = 20;
+
+  private final RealCluster cluster = SHARED.cluster();
+
+  @Test
+  public void reloadsLoseNoEditAndLetNoneFail() throws Exception {
+    // Its size makes a reload last until an edit meets it.
+    String note = cluster.note(1, "busy", "%md " + "x".repeat(200_000));
+    FutureTask<List<String>> edits =
+        new FutureTask<>(
+            () -> {
+              List<String> added = new ArrayList<>();
+              for (int i = 0; i < EDITS; i++) {
+                added.add(cluster.paragraph(1 + i % 2, note, "%md " + i));
+              }
+              return added;
+            });
+    new Thread(edits, "edits").start();
+    for (int i = 0; !edits.isDone(); i++) {
+      cluster.get(1 + i % 2, "/notebook/" + note + "?reload=true");
+    }
+    List<String> lost = edits.get();
+    lost.removeIf(read(note)::contains);
+    assertEquals(List.of(), lost);
+  }
+
+  @Test
+  public void aReloadReadsTheFileThroughEachServer() throws Exception {
+    String note = cluster.note(1, "file", "%md version");
+    Path file = SHARED.dir().resolve("notebook/file_" + note + ".zpln");
+    for (int server = 1; server <= 2; server++) {
+      int asked = server;
+      try (Browser page = Browser.open(cluster, server, note)) {
+        String first = change(file, "rest" + server);
+        cluster.await(
+            "the reload by REST",
+            () -> cluster.get(asked, "/notebook/" + note + "?reload=true").toString(),
+            text -> text.contains(first));
+        String second = change(file, "page" + server);
+        cluster.await(
+            "the reload by a page",
+            () -> {
+              String heard = page.heard("NOTE").toString();
+              if (!heard.contains(second)) {
+                page.say("RELOAD_NOTE", json(Map.of("id", note)));
+              }
+              return heard;
+            },
+            text -> text.contains(second));
+      }
+    }
+  }
+
+  @Test
+  public void aRevisionIsRestoredOnlyWhenNoRunCanUndoIt() throws Exception {
+    String note = cluster.note(1, "restored", "%md first");
+    Path end = SHARED.dir().resolve("end");
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      JsonObject restore = checkpoint(page, note);
+      String later = cluster.paragraph(1, note, "");
+      page.run(later, "%sample wait " + end);
+      page.awaitStatus(later, "RUNNING");
+
+      page.say("SET_NOTE_REVISION", restore);
+      cluster.await(
+          "an answer",
+          () -> page.heard("ERROR_INFO").size() + page.heard("SET_NOTE_REVISION").size(),
+          answers -> answers > 0);
+      String path = "/notebook/" + note + "/revision/" + restore.get("revisionId").getAsString();
+      String refusal =
+          assertThrows(IOException.class, () -> cluster.put(2, path, Map.of())).getMessage();
+      assertTrue(refusal, refusal.contains("409") && refusal.contains("the note is running"));
+      Files.createFile(end);
+      page.awaitStatus(later, "FINISHED");
+      assertTrue("the run has saved its note", read(note).contains(later));
+      assertEquals(List.of(), page.heard("SET_NOTE_REVISION"));
+      awaitHeard(page, "ERROR_INFO", "the note is running");
+    }
+  }
+
+  @Test
+  public void readersDoNotUndoARestore() throws Exception {
+    String note = cluster.note(1, "read", "%md first");
+    AtomicBoolean ended = new AtomicBoolean();
+    FutureTask<Void> reads =
+        new FutureTask<>(
+            () -> {
+              while (!ended.get()) {
+                read(note);
+              }
+              return null;
+            });
+    new Thread(reads, "reads").start();
+    try (Browser first = Browser.open(cluster, 1, note)) {
+      JsonObject restore = checkpoint(first, note);
+      for (int i = 0; i < RESTORES; i++) {
+        String later = cluster.paragraph(3, note, "%md later");
+        try (Browser page = Browser.connect(cluster, 1 + i % 2)) {
+          page.say("GET_NOTE", json(Map.of("id", note)), "open page" + i + " 1 1");
+          awaitHeard(page, "CLUSTER_RECEIPT", "done");
+          page.say("SET_NOTE_REVISION", restore, "change page" + i + " 1 2");
+          awaitHeard(page, "CLUSTER_RECEIPT", "\"outcome\":\"saved\"");
+        }
+        assertFalse("restore " + i, read(note).contains(later));
+      }
+    } finally {
+      ended.set(true);
+    }
+    reads.get();
+  }
+
+  /** Returns the data of the message that restores the new revision. */
+  private JsonObject checkpoint(Browser page, String note) throws Exception {
+    page.say("CHECKPOINT_NOTE", json(Map.of("noteId", note, "commitMessage", "early")));
+    awaitHeard(page, "LIST_REVISION_HISTORY", "early");
+    JsonObject list = page.heard("LIST_REVISION_HISTORY").get(0);
+    JsonObject restore = json(Map.of("noteId", note));
+    restore.add(
+        "revisionId", list.getAsJsonArray("revisionList").get(0).getAsJsonObject().get("id"));
+    return restore;
+  }
+
+  private String read(String note) throws Exception {
+    return cluster.get(1, "/notebook/" + note).toString();
+  }
+
+  private static String change(Path file, String word) throws Exception {
+    Files.writeString(file, Files.readString(file).replaceAll("%md \\w+", "%md " + word));
+    return word;
+  }
+
+  private void awaitHeard(Browser page, String op, String part) throws Exception {
+    cluster.await(op + " with " + part, () -> page.heard(op).toString(), all -> all.contains(part));
+  }
+
+  private static JsonObject json(Map<String, String> data) {
+    return new Gson().toJsonTree(data).getAsJsonObject();
+  }
+}
