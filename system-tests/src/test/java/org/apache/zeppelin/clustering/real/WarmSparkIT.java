@@ -63,7 +63,7 @@ public class WarmSparkIT {
       assertTrue(warm.get(0), warm.get(0).contains("1000"));
 
       cluster.put(1, "/interpreter/setting/restart/spark", null);
-      assertEquals(run("cold", noteId), warm);
+      assertEquals(runAfterRestart("cold", noteId), warm);
 
       cluster.put(1, "/interpreter/setting/restart/spark", null);
       try (Browser browser = Browser.open(cluster, 2, noteId)) {
@@ -97,6 +97,16 @@ public class WarmSparkIT {
           .filter(status -> status.startsWith("VmRSS"))
           .forEach(status -> System.out.println(process.get("setting") + " " + status));
     }
+  }
+
+  /** Returns the results without the notice that an error must have if no page is open. */
+  private List<String> runAfterRestart(String state, String noteId) throws Exception {
+    String notice = "Interpreter spark has started afresh";
+    List<String> results = run(state, noteId);
+    int error = PARAGRAPHS.indexOf("%spark unknown");
+    assertTrue(results.get(error), results.get(error).contains(notice));
+    results.set(error, results.get(error).replaceFirst(notice + ".*", ""));
+    return results;
   }
 
   private List<String> run(String state, String noteId) throws Exception {
