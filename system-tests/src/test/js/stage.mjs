@@ -135,6 +135,7 @@ export class BrowserStage {
 
   async notices(page) {
     assert.doesNotMatch((await this[page].ask('log', 10000)).join('\n'), /ASIDE/);
+    assert.ok(!await this[page].ask('has', 'dialog'), 'an open dialog');
     return this[page].ask('notices');
   }
 

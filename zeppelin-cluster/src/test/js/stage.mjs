@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Plays trial.mjs with the models of page and owner. */
 
+import assert from 'node:assert/strict';
 import {Tab, World} from './tab.mjs';
 
 const plainly = ({id, title, text, settings}) => ({id, title: title ?? '', text, value: settings?.params?.value});
@@ -93,15 +94,18 @@ export class ModelStage {
     }
   }
 
-  mend(page) {
+  /** The waits let two pages return at one moment, so that their requests cross. */
+  async mend(page) {
     const {connection} = this[page];
     this.settle();
+    await Promise.resolve();
     if (connection.fault === 'slow') {
       connection.fault = undefined;
     } else {
       this.owner.leave(connection);
       this[page].connect();
     }
+    await Promise.resolve();
     this.settle();
   }
 
@@ -126,7 +130,8 @@ export class ModelStage {
 
   /** Reads and closes them. */
   notices(page) {
-    const {told, handedBack, closers} = this[page];
+    const {told, handedBack, closers, shown} = this[page];
+    assert.ok(!shown.includes('ERROR_INFO'), 'an error of Zeppelin');
     closers.splice(0).forEach((closed) => closed?.());
     return told.splice(0).map((sentence) => `${sentence} ${handedBack.shift() ?? ''}`).join('\n');
   }

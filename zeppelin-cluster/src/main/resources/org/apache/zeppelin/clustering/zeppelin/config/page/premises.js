@@ -21,6 +21,7 @@ import {sameLines} from './text.js';
  */
 
 const PLACES = /^(INSERT|COPY|MOVE)_PARAGRAPH/;
+const OF_PARAGRAPH = /^(PATCH|COMMIT|RUN|CANCEL|MOVE)_PARAGRAPH|^PARAGRAPH_(REMOVE|CLEAR_OUTPUT)/;
 
 /** The page cannot check what these would destroy or overwrite. */
 const UNCHECKED = /FOLDER|^DEL_NOTE|^EMPTY_TRASH|^RESTORE_ALL|^SET_NOTE_REVISION|_MODE$|^SAVE_INTERPRETER_BINDINGS/;
@@ -147,8 +148,12 @@ function samePlace(order, {id, index}, note) {
  * @param {Note} note
  * @returns {string | undefined} empty if the user need not know
  */
-export function objection({message, premise, edit, late, since}, note) {
+export function objection({message, kind, premise, edit, late, since}, note) {
   const {op, data} = message;
+  /* The paragraph has gone while the request was under way. What the user had typed is in a new one. */
+  if (kind === 'change' && OF_PARAGRAPH.test(op) && !premise && !edit && !note.paragraphs.some(({id}) => id === data.id)) {
+    return /^(RUN|MOVE)_/.test(op) ? 'The note does not have the paragraph any more' : '';
+  }
   if (!premise || since === undefined) {
     return undefined;
   }
