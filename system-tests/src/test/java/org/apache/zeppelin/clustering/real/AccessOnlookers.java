@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.real.AccessMatrix.Row;
 import org.apache.zeppelin.clustering.real.AccessStage.Secret;
@@ -54,11 +55,7 @@ final class AccessOnlookers {
       for (String principal : List.of("", "anonymous", AccessStage.OWNER)) {
         try (Line line = stage.line(AccessRole.STRANGER.user, server)) {
           sayAll(line, operations, note, ticket(principal));
-          // This request has a valid ticket. Its answer comes after those to all earlier messages.
-          line.sync();
-          Set<String> answers = operations(line.after(0));
-          answers.removeAll(Set.of("SESSION_LOGOUT", "CONFIGURATIONS_INFO"));
-          assertEquals(principal + " on server " + server, Set.of(), answers);
+          assertEquals(principal + " on server " + server, Set.of(), heard(line, 0, server));
         }
       }
     }
@@ -83,8 +80,28 @@ final class AccessOnlookers {
     }
   }
 
-  private static Set<String> operations(List<String> messages) {
-    return messages.stream().map(Line::operation).collect(Collectors.toCollection(TreeSet::new));
+  /**
+   * Lets the server send its users the list of notes. Returns the operations that the line has got
+   * by then, without refusals and the first {@code count} messages.
+   */
+  private Set<String> heard(Line line, int count, int server)
+      throws IOException, InterruptedException {
+    line.syncWithoutLogin();
+    sendLists(server);
+    String refusal = line.syncWithoutLogin();
+    return line.after(count).stream()
+        .filter(message -> !message.equals(refusal))
+        .map(Line::operation)
+        .filter(operation -> !operation.equals("SESSION_LOGOUT"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void sendLists(int server) throws IOException, InterruptedException {
+    Line owner = workers.owner(server).line;
+    owner.sync();
+    int before = owner.count();
+    String id = stage.as(AccessStage.OWNER).note(server, "listed " + UUID.randomUUID());
+    owner.await(before, 60, m -> Line.operation(m).equals("NOTES_INFO") && m.contains(id));
   }
 
   /**
@@ -102,19 +119,15 @@ final class AccessOnlookers {
         guest.call(server, "POST", "/login/logout", null);
         line.say("GET_NOTE", AccessMatrix.of("GET_NOTE").get(0).data(AccessTry.values(note, "")));
         line.await(before, 60, m -> Line.operation(m).equals("SESSION_LOGOUT"));
+        // A list from before the logout can still be on its way.
+        sendLists(server);
+        line.syncWithoutLogin();
         int out = line.count();
         sayAll(line, operations, note, ticket);
         assertEquals(untouched, AccessNotes.describe(workers.owner(1).open(note.id), note));
         workers.owner(1).work(note, AccessStage.word(number));
         untouched = AccessNotes.describe(workers.owner(1).open(note.id), note);
-        line.say(
-            "LIST_CONFIGURATIONS",
-            new JsonObject(),
-            stage.as(AccessRole.STRANGER.user).get(server, "/security/ticket").getAsJsonObject());
-        line.await(out, 60, m -> Line.operation(m).equals("CONFIGURATIONS_INFO"));
-        Set<String> answers = operations(line.after(out));
-        answers.removeAll(Set.of("SESSION_LOGOUT", "CONFIGURATIONS_INFO"));
-        assertEquals("after the logout on server " + server, Set.of(), answers);
+        assertEquals("after the logout on server " + server, Set.of(), heard(line, out, server));
       }
     }
   }
@@ -133,6 +146,15 @@ final class AccessOnlookers {
       stage.permit(note.id, Map.of());
       for (int i = 0; i < lines.size(); i++) {
         lines.get(i).await(before.get(i), 60, AccessOnlookers::isDialog);
+        // A list from before the change has the word in a path, and can come after the dialog.
+        lines
+            .get(i)
+            .await(
+                before.get(i),
+                60,
+                m ->
+                    Line.operation(m).equals("NOTES_INFO")
+                        && !m.contains(AccessStage.word(number)));
       }
       List<Integer> told = lines.stream().map(Line::count).collect(Collectors.toList());
       stage.permit(note.id, Map.of());

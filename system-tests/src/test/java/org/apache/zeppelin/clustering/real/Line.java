@@ -126,6 +126,18 @@ final class Line implements AutoCloseable {
     await(before, 60, m -> operation(m).equals("CONFIGURATIONS_INFO"));
   }
 
+  /**
+   * As {@link #sync}, whose valid ticket would subscribe the connection to its user's list of
+   * notes.
+   *
+   * @return the server's answer
+   */
+  String syncWithoutLogin() throws IOException, InterruptedException {
+    int before = count();
+    socket.sendText("{", true).join();
+    return await(before, 60, m -> m.contains("not valid JSON"));
+  }
+
   @Override
   public void close() {
     socket.abort();
