@@ -111,15 +111,15 @@ final class AccessTry {
   }
 
   /**
-   * Waits for the answer to an allowed message. {@link Line#sync} is not enough, because another
-   * server may send this answer.
+   * Waits for the answer on which the verdict depends. {@link Line#sync} is not enough, because
+   * another server may send this answer.
    */
   private void awaitAnswer() throws InterruptedException {
     boolean answered =
         row.right != AccessMatrix.Right.NOBODY
-            && role.may(row.right)
-            && !row.evidence.isEmpty()
-            && !row.evidence.equals(AccessMatrix.CHANGE);
+            && (role.may(row.right)
+                ? !row.evidence.isEmpty() && !row.evidence.equals(AccessMatrix.CHANGE)
+                : row.evidence.isEmpty());
     if (answered) {
       Set<String> ends = Set.of(row.evidence, REFUSAL, "ERROR_INFO");
       try {
@@ -321,7 +321,10 @@ final class AccessTry {
         line.await(
             before,
             SECONDS,
-            m -> Line.operation(m).equals("PARAGRAPH") && m.contains("\"late " + word));
+            m ->
+                Line.operation(m).equals("PARAGRAPH")
+                    && m.contains("\"late " + word)
+                    && m.contains("\"FINISHED\""));
       }
     }
   }

@@ -157,7 +157,8 @@ public class OwnStorageIT {
   private void removeAndImport(String note) throws IOException, InterruptedException {
     Path copies = home(3).resolve("raft").resolve("notebook-copy");
     String file = "team/late_" + note + ".zpln";
-    cluster.await("a copy", () -> Files.exists(copies.resolve(file)), exists -> exists);
+    // The copy is written a minute after the last change, which can be the fold of a patch.
+    cluster.await("a copy", 120, 200, () -> Files.exists(copies.resolve(file)), exists -> exists);
     cluster.delete(3, "/notebook/" + note);
     Path kept = copies.resolve(".removed").resolve(file);
     cluster.await("the file of the removed note", () -> Files.exists(kept), exists -> exists);

@@ -28,6 +28,7 @@ public class PlacementIT {
             "zeppelin.cluster.placement.threshold.memory=0.0001",
             "--set",
             "zeppelin.cluster.placement.wait.ms=5000");
+    cluster.awaitOnline(1);
   }
 
   @AfterClass

@@ -108,7 +108,7 @@ public class StreamingCases {
   @Test
   public void progressReachesTheBrowser() throws Exception {
     int server = notTheManager();
-    String text = "%sample progress 8 300";
+    String text = "%sample progress 20 300";
     String note = cluster.note(server, "progress", text);
     String paragraph = cluster.paragraphIds(server, note).get(0);
     Browser browser = open(server, note);

@@ -36,6 +36,9 @@ final class Team {
     for (String[] user : USERS) {
       logins.add(cluster.asSoonAsPossible(servers, user[0], user[1]));
     }
+    if (servers > 1) {
+      logins.get(0).awaitReadiness(1, 200, "");
+    }
     this.shared = new ServedNote(logins.get(0), 1, "team/shared", http);
     shared.addText(1, "0123456789".repeat(sharedChars / 10));
   }

@@ -40,6 +40,7 @@ public class UnsharedDirectoryIT {
             "--set",
             "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName())) {
       cluster.awaitSessions(2);
+      cluster.awaitReadiness(1, 200, "");
       cluster.note(1, "kept", "%md kept");
 
       cluster.script("kill", "2");
