@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import {ModelStage} from './stage.mjs';
 import {World} from './tab.mjs';
 
 /**
@@ -355,4 +356,35 @@ scenario('the page gets no receipts that it could export', (world, tab) => {
   world.owner.broadcast('NOTE', {note: {...world.owner.note, info: {clusterReceipts: 'a:1', isRunning: false}}});
   tab.receive();
   assert.deepEqual(shown, [{isRunning: false}]);
+});
+
+/** Ann renames a personalised note during an outage and works on. Zeppelin answers a rename with the shared note. */
+async function behindRename(second, theirs, mine) {
+  const stage = new ModelStage(false);
+  stage.open([{title: 'old', text: 'x', value: 'old'}], {second, personal: true});
+  stage.cut('a', 'closed');
+  stage.b.commit(Object.assign(stage.b.editor('p0'), theirs));
+  for (const kind of ['rename', ...mine]) {
+    stage.act('a', {kind, id: 'p0', text: 'mine'});
+  }
+  await stage.mend('a');
+  assert.equal(stage.notices('a'), '');
+  return {...stage.saved('ann').paragraphs[0], runs: stage.owner.runs};
+}
+
+test('a change behind a rename spares the title from another tab in personalised mode', async () => {
+  assert.equal((await behindRename('ann', {title: 'theirs'}, ['form'])).title, 'theirs');
+});
+
+test('changes behind a rename do not conflict with each other in personalised mode', async () => {
+  assert.equal((await behindRename('bob', {title: 'theirs'}, ['form', 'title'])).title, 'mine');
+  assert.equal((await behindRename('bob', {settings: {params: {value: 'theirs'}}}, ['title', 'form'])).value, 'mine');
+});
+
+test('a run behind a rename has the values that its user saw in personalised mode', async () => {
+  const theirs = {title: 'theirs', config: {enabled: false}, settings: {params: {value: 'theirs'}}};
+  for (const mine of [['run'], ['title', 'run']]) {
+    const {runs} = await behindRename('bob', theirs, mine);
+    assert.deepEqual(runs.map(({params, config}) => [params.value, config.enabled ?? true]), [['old', true]]);
+  }
 });

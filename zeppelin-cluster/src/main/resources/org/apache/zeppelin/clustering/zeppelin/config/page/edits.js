@@ -592,6 +592,36 @@ export class Edits {
   }
 
   /**
+   * In personalised mode, the values of the shared note are no reason against a change of the user's copy. A late
+   * change takes those that the user has left alone, as the page would have. A run keeps what it relies on.
+   * @param {Note} note
+   */
+  rebaseOnShared(note) {
+    const chain = new Map();
+    for (const request of this.requests.filter(({state}) => state !== 'done')) {
+      const {message, premise, late, state} = request;
+      const others = new Map();
+      for (const [id, change] of premise?.fields ?? []) {
+        if (note.paragraphs.some((each) => each.id === id)) {
+          const base = chain.get(id) ?? fieldsOf(note, id);
+          let mine = late && state === 'new' ? joinFields(change.base, base, change.mine) : change.mine;
+          if (message.op.startsWith('RUN_')) {
+            mine = {...mine, params: change.mine.params, config: {...mine.config, enabled: change.mine.config.enabled}};
+          }
+          if (!equal(mine, change.mine)) {
+            others.set(id, mine);
+          }
+          Object.assign(change, {base, mine});
+          chain.set(id, mine);
+        }
+      }
+      if (others.size > 0) {
+        request.message = {...message, data: carrying(message, others)};
+      }
+    }
+  }
+
+  /**
    * Goes over to another version of the note.
    * @param {Note} note
    * @param {number | undefined} saved as for `settle`; absent if the owner still answers all requests
@@ -609,15 +639,7 @@ export class Edits {
     if (!this.personal(note)) {
       this.copies = new PersonalCopies([], this.conflicts);
     } else if (saved === undefined) {
-      /* This is the shared note. Its values are no reason against a change of the user's copy. */
-      const chain = new Map();
-      for (const [id, change] of this.requests.flatMap(({premise}) => [...premise?.fields ?? []])) {
-        if (texts.has(id)) {
-          const base = chain.get(id) ?? fieldsOf(note, id);
-          Object.assign(change, {base, mine: joinFields(change.base, base, change.mine)});
-          chain.set(id, change.mine);
-        }
-      }
+      this.rebaseOnShared(note);
     } else {
       for (const copy of note.paragraphs) {
         const at = old.paragraphs.findIndex(({id}) => id === copy.id);
