@@ -28,6 +28,7 @@ public class ReplacedNotesIT {
 
   private static final int EDITS = 100;
   private static final int RESTORES = 20;
+  private static final String IN_USE = "was not reloaded: it is in use";
 
   private final RealCluster cluster = SHARED.cluster();
 
@@ -46,7 +47,12 @@ public class ReplacedNotesIT {
             });
     new Thread(edits, "edits").start();
     for (int i = 0; !edits.isDone(); i++) {
-      cluster.get(1 + i % 2, "/notebook/" + note + "?reload=true");
+      try {
+        reload(1 + i % 2, note);
+      } catch (IOException e) {
+        // A slow edit has changed the note, and not yet its file.
+        assertTrue(e.getMessage(), e.getMessage().contains(IN_USE));
+      }
     }
     List<String> lost = edits.get();
     lost.removeIf(read(note)::contains);
@@ -62,9 +68,7 @@ public class ReplacedNotesIT {
       try (Browser page = Browser.open(cluster, server, note)) {
         String first = change(file, "rest" + server);
         cluster.await(
-            "the reload by REST",
-            () -> cluster.get(asked, "/notebook/" + note + "?reload=true").toString(),
-            text -> text.contains(first));
+            "the reload by REST", () -> reload(asked, note), text -> text.contains(first));
         String second = change(file, "page" + server);
         cluster.await(
             "the reload by a page",
@@ -77,6 +81,52 @@ public class ReplacedNotesIT {
             },
             text -> text.contains(second));
       }
+    }
+  }
+
+  @Test
+  public void aReloadOfADamagedFileKeepsTheNoteAndSaysSo() throws Exception {
+    String note = cluster.note(1, "damaged", "%md precious");
+    Path file = SHARED.dir().resolve("notebook/damaged_" + note + ".zpln");
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      Files.writeString(file, "<<<<<<< HEAD");
+      String error = assertThrows(IOException.class, () -> reload(3, note)).getMessage();
+      assertTrue(read(note).contains("precious"));
+      assertTrue(error, error.contains("500") && error.contains("its file is damaged"));
+      page.say("RELOAD_NOTE", json(Map.of("id", note)));
+      awaitHeard(page, "ERROR_INFO", "its file is damaged");
+
+      cluster.paragraph(1, note, "%md more");
+      assertTrue(Files.readString(file).contains("precious"));
+    }
+  }
+
+  @Test
+  public void aReloadDuringARunFailsOnlyIfTheFileHasOtherCode() throws Exception {
+    String note = cluster.note(1, "running", "%md old");
+    Path file = SHARED.dir().resolve("notebook/running_" + note + ".zpln");
+    Path end = SHARED.dir().resolve("reloaded");
+    String running = cluster.paragraph(1, note, "");
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      page.run(running, "%sample wait " + end);
+      page.awaitStatus(running, "RUNNING");
+      assertTrue(reload(3, note).contains("RUNNING"));
+
+      // A late save of the run can overwrite the file.
+      cluster.await(
+          "a refusal",
+          () -> {
+            change(file, "new");
+            page.say("RELOAD_NOTE", json(Map.of("id", note)));
+            try {
+              return reload(3, note);
+            } catch (IOException e) {
+              return page.heard("ERROR_INFO").toString().contains(IN_USE) ? e.getMessage() : "";
+            }
+          },
+          answer -> answer.contains("409") && answer.contains(IN_USE));
+      Files.createFile(end);
+      page.awaitStatus(running, "FINISHED");
     }
   }
 
@@ -99,6 +149,10 @@ public class ReplacedNotesIT {
       String refusal =
           assertThrows(IOException.class, () -> cluster.put(2, path, Map.of())).getMessage();
       assertTrue(refusal, refusal.contains("409") && refusal.contains("the note is running"));
+      try (Browser scripted = Browser.connect(cluster, 3)) {
+        scripted.say("SET_NOTE_REVISION", restore, "other page 0 1");
+        awaitHeard(scripted, "CLUSTER_RECEIPT", "\"outcome\":\"refused\"");
+      }
       Files.createFile(end);
       page.awaitStatus(later, "FINISHED");
       assertTrue("the run has saved its note", read(note).contains(later));
@@ -149,11 +203,15 @@ public class ReplacedNotesIT {
     return restore;
   }
 
+  private String reload(int server, String note) throws IOException, InterruptedException {
+    return cluster.get(server, "/notebook/" + note + "?reload=true").toString();
+  }
+
   private String read(String note) throws Exception {
     return cluster.get(1, "/notebook/" + note).toString();
   }
 
-  private static String change(Path file, String word) throws Exception {
+  private static String change(Path file, String word) throws IOException {
     Files.writeString(file, Files.readString(file).replaceAll("%md \\w+", "%md " + word));
     return word;
   }

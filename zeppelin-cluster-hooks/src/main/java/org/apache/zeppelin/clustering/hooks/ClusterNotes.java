@@ -18,8 +18,7 @@ public interface ClusterNotes {
   void findNote(String noteId);
 
   /**
-   * Takes over a user's reload of an open note: drops it from memory, unless a request, a run or
-   * unsaved text needs it. Zeppelin then reads it like any note that it lacks.
+   * Takes over a user's reload of an open note. Zeppelin then answers with the note in memory.
    *
    * @return false if Zeppelin must reload the note itself
    */

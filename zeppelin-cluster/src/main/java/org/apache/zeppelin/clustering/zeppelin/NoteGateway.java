@@ -11,7 +11,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.Change;
-import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
+import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
@@ -24,17 +24,10 @@ import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.user.AuthenticationInfo;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
 @TouchesZeppelin("pass on what woven code asks")
 final class NoteGateway implements ClusterNotes {
-
-  private static final Logger LOGGER = LoggerFactory.getLogger(NoteGateway.class);
-
-  /** Short, because new requests wait meanwhile, and two reloads wait for each other. */
-  private static final long RELOAD_WAIT_MILLIS = 200;
 
   private static final Set<Change> CONFIGURING =
       Set.of(Change.NOTE, Change.NEW_NOTE, Change.RESTORE);
@@ -42,6 +35,7 @@ final class NoteGateway implements ClusterNotes {
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag reading;
   private final ThreadFlag saving = new ThreadFlag();
+  private final ThreadFlag reloading = new ThreadFlag();
   private final JoinedMember joined;
 
   NoteGateway(ZeppelinRelease zeppelin, ThreadFlag reading, JoinedMember joined) {
@@ -57,25 +51,16 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public boolean reloads(String noteId) {
-    // The module itself reloads a note when this server becomes its owner.
-    if (reading.isSet()
+    // The module itself reloads a note below, and when this server becomes its owner.
+    if (reloading.isSet()
+        || reading.isSet()
         || joined.present().filter(each -> each.openNotes().owners().keeps(noteId)).isEmpty()) {
       return false;
     }
     ClusterMember member = joined.await();
-    OwnerAction forget =
-        () -> {
-          if (!member.saver().isUnsaved(noteId)) {
-            member.localNotes().forget(noteId);
-          }
-        };
-    try {
-      if (member.localNotes().idle(noteId)) {
-        member.openNotes().whileAlone(noteId, RELOAD_WAIT_MILLIS, forget);
-      }
-    } catch (IOException e) {
-      LOGGER.debug("Note in use is not reloaded note={}", noteId, e);
-    }
+    reloading
+        .call(new NoteReload(member, noteId)::run)
+        .ifPresent(member.contexts().current()::refuse);
     return true;
   }
 
@@ -113,7 +98,7 @@ final class NoteGateway implements ClusterNotes {
       if (!member.localNotes().idle(noteId)) {
         // The run has begun during the request. The storage may have the revision already.
         member.saver().changed(noteId);
-        throw new NoteRunsException();
+        throw RefusalException.restoreDuringRun();
       }
       configures(note, note.getConfig());
       zeppelin.keep(note);

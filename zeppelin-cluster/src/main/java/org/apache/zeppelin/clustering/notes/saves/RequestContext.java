@@ -43,6 +43,7 @@ public final class RequestContext {
   private Requester requester;
 
   private AfterSave afterSave = AfterSave.UNKNOWN;
+  private Optional<RefusalException> refusal = Optional.empty();
 
   RequestContext(RequestContexts all) {
     this.all = all;
@@ -69,7 +70,7 @@ public final class RequestContext {
       all.saver.flush(admitted.noteId());
     }
     if (admitted.change() == Change.RESTORE && !all.notes.idle(admitted.noteId())) {
-      throw new NoteRunsException();
+      throw RefusalException.restoreDuringRun();
     }
     requester = admitted;
     handling = true;
@@ -78,6 +79,11 @@ public final class RequestContext {
   /** Spares the request a comparison, which converts the note twice. */
   public void afterSave(AfterSave known) {
     afterSave = known;
+  }
+
+  /** Lets {@link #complete} fail. Zeppelin answers before, so that a page keeps its note open. */
+  public void refuse(RefusalException reason) {
+    refusal = Optional.of(reason);
   }
 
   /** Empty unless Zeppelin handles a request about a note. */
@@ -112,7 +118,8 @@ public final class RequestContext {
    *
    * @param client gets a sentence if a save fails after this method has returned, unless the
    *     request gets receipts
-   * @throws IOException if a note was not saved, with a message for the user
+   * @throws IOException if a note was not saved or the request was refused, with a message for the
+   *     user
    */
   public void complete(Consumer<String> client) throws IOException {
     Consumer<String> author = turn.executed().orElse(client);
@@ -126,6 +133,9 @@ public final class RequestContext {
     handling = false;
     for (Map.Entry<String, Change> entry : changes.entrySet()) {
       saveRest(entry.getKey(), entry.getValue(), author);
+    }
+    if (refusal.isPresent()) {
+      throw refusal.get();
     }
   }
 

@@ -14,8 +14,8 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
 import org.apache.zeppelin.clustering.notes.saves.Change;
-import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
 import org.apache.zeppelin.clustering.notes.saves.PageTurn;
+import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext.AfterSave;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
@@ -300,7 +300,7 @@ public final class MessageRouter {
       LOGGER.info("Message refused browser={} reason={}", socket, sentence);
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
       turn.refused(sentence);
-    } else if (reason instanceof NoteRunsException) {
+    } else if (reason instanceof RefusalException) {
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
       turn.refused("");
     } else if (turn.failed(sentence)) {

@@ -19,7 +19,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.Change;
-import org.apache.zeppelin.clustering.notes.saves.NoteRunsException;
+import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
@@ -142,6 +142,8 @@ public final class RestGateway implements ClusterRest {
         present.get().current().complete(sentence -> {});
       }
       return null;
+    } catch (RefusalException e) {
+      return refused(e);
     } catch (IOException e) {
       LOGGER.warn("Changes of a REST call not saved", e);
       return unavailable(e);
@@ -224,8 +226,8 @@ public final class RestGateway implements ClusterRest {
         runs.get().cancelPresent(noteId.get());
       }
       return null;
-    } catch (NoteRunsException e) {
-      return answer(409, "CONFLICT", e.getMessage());
+    } catch (RefusalException e) {
+      return refused(e);
     } catch (IOException e) {
       return unavailable(e);
     }
@@ -342,6 +344,12 @@ public final class RestGateway implements ClusterRest {
           ? answer(500, "INTERNAL_SERVER_ERROR", run.error())
           : answer(200, "OK", null);
     }
+  }
+
+  private static Answer refused(RefusalException e) {
+    return e.isConflict()
+        ? answer(409, "CONFLICT", e.getMessage())
+        : answer(500, "INTERNAL_SERVER_ERROR", e.getMessage());
   }
 
   private static Answer unavailable(Exception e) {

@@ -204,12 +204,22 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean leftRunning(String noteId) throws IOException {
+    return kept.call(() -> stored(noteId)).filter(Recovery::isUnfinished).isPresent();
+  }
+
+  /** Reads a note from the storage, but not into the list. Empty if it was removed. */
+  public Optional<Note> stored(String noteId) throws IOException {
     String path = notes.getNotesInfo().get(noteId);
-    if (path == null) {
-      return false;
-    }
-    return Recovery.isUnfinished(
-        kept.call(() -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS)));
+    return path == null
+        ? Optional.empty()
+        : Optional.of(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
+  }
+
+  /** Reloads as Zeppelin does for a user: after a failure, the note in memory stays. */
+  public void replaceByStored(String noteId) throws IOException {
+    Optional<Note> former = inMemory(noteId);
+    zeppelin.withNote(notes, noteId, true, fresh -> fresh);
+    former.ifPresent(old -> old.setRemoved(true));
   }
 
   @Override

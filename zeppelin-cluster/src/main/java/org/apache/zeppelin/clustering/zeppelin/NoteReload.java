@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.saves.RefusalException;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One user's reload of a note that this server owns. The note in memory stays while a request, a
+ * run or unsaved text needs it, and if its file cannot be read.
+ */
+@TouchesZeppelin("do not replace a note in memory while something uses it")
+final class NoteReload {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(NoteReload.class);
+
+  /** Short, because new requests wait meanwhile, and two reloads wait for each other. */
+  private static final long WAIT_MILLIS = 200;
+
+  private final ClusterMember member;
+  private final String noteId;
+  private boolean began;
+
+  NoteReload(ClusterMember member, String noteId) {
+    this.member = member;
+    this.noteId = noteId;
+  }
+
+  /** Returns what the user must know if the note may lack the code of its file. */
+  Optional<RefusalException> run() {
+    try {
+      // Zeppelin itself reports a damaged note that is not in memory.
+      return member.localNotes().inMemory(noteId).isPresent() && !replaces() && fileHasOtherCode()
+          ? Optional.of(RefusalException.reloadDuringUse())
+          : Optional.empty();
+    } catch (IOException e) {
+      LOGGER.warn("Note not reloaded note={}", noteId, e);
+      return Optional.of(RefusalException.unreadable());
+    }
+  }
+
+  private boolean replaces() throws IOException {
+    try {
+      if (member.localNotes().idle(noteId)) {
+        member.openNotes().whileAlone(noteId, WAIT_MILLIS, this::replace);
+      }
+    } catch (IOException e) {
+      if (began) {
+        throw e;
+      }
+      LOGGER.debug("Note in use is not reloaded note={}", noteId, e);
+    }
+    return began;
+  }
+
+  private void replace() throws IOException {
+    if (!member.saver().isUnsaved(noteId)) {
+      began = true;
+      member.localNotes().replaceByStored(noteId);
+    }
+  }
+
+  /** False if a save is due or has passed meanwhile: it gives the file the code in memory. */
+  private boolean fileHasOtherCode() throws IOException {
+    Optional<List<String>> saved = savedCode();
+    return saved.isPresent()
+        && !member.localNotes().stored(noteId).map(NoteReload::code).equals(saved)
+        && savedCode().equals(saved);
+  }
+
+  private Optional<List<String>> savedCode() throws IOException {
+    return member
+        .localNotes()
+        .inMemory(noteId)
+        .map(NoteReload::code)
+        .filter(code -> !member.saver().isUnsaved(noteId));
+  }
+
+  /** Without results, forms and settings, which a run changes between its saves. */
+  private static List<String> code(Note note) {
+    List<String> code = new ArrayList<>();
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      Paragraph paragraph = note.getParagraph(i);
+      code.addAll(Arrays.asList(paragraph.getId(), paragraph.getTitle(), paragraph.getText()));
+    }
+    return code;
+  }
+}
