@@ -359,7 +359,7 @@ scenario('the page gets no receipts that it could export', (world, tab) => {
 });
 
 /** Ann renames a personalised note during an outage and works on. Zeppelin answers a rename with the shared note. */
-async function behindRename(second, theirs, mine) {
+async function behindRename(second, theirs, mine, notices = /^$/) {
   const stage = new ModelStage(false);
   stage.open([{title: 'old', text: 'x', value: 'old'}], {second, personal: true});
   stage.cut('a', 'closed');
@@ -368,7 +368,7 @@ async function behindRename(second, theirs, mine) {
     stage.act('a', {kind, id: 'p0', text: 'mine'});
   }
   await stage.mend('a');
-  assert.equal(stage.notices('a'), '');
+  assert.match(stage.notices('a'), notices);
   return {...stage.saved('ann').paragraphs[0], runs: stage.owner.runs};
 }
 
@@ -387,4 +387,51 @@ test('a run behind a rename has the values that its user saw in personalised mod
     const {runs} = await behindRename('bob', theirs, mine);
     assert.deepEqual(runs.map(({params, config}) => [params.value, config.enabled ?? true]), [['old', true]]);
   }
+});
+
+test('a rename hides no conflict with a title from another tab in personalised mode', async () => {
+  assert.equal((await behindRename('ann', {title: 'theirs'}, ['title'], /was not saved\. mine$/)).title, 'theirs');
+});
+
+test('a run behind a rename spares the form value from another tab in personalised mode', async () => {
+  const {value, runs} = await behindRename('ann', {settings: {params: {value: 'theirs'}}}, ['run'], /not run.*form value/);
+  assert.deepEqual([value, runs], ['theirs', []]);
+});
+
+/** Both pages of a personalised note, and a function that plays actions on its paragraph. */
+function personalised(second) {
+  const stage = new ModelStage(false);
+  stage.open([{title: 'old', text: 'x', value: 'old'}], {second, personal: true});
+  return [stage, (page, ...kinds) => kinds.forEach((kind) => {
+    stage.act(page, {kind, id: 'p0', text: page});
+    stage.settle();
+  })];
+}
+
+for (const [theirs, mine, expected] of [
+  [['title'], 'form', {title: 'b', value: 'a'}],
+  [['form'], 'title', {title: 'a', value: 'b'}],
+  [['type', 'run'], 'title', {title: 'a', text: 'xb'}],
+  [['title'], 'title', {title: 'b'}],
+  [['form'], 'form', {value: 'b'}],
+]) {
+  test(`"${mine}" in a deaf tab spares "${theirs}" in another tab in personalised mode`, async () => {
+    const [stage, act] = personalised('ann');
+    stage.cut('a', 'deaf');
+    act('b', ...theirs);
+    act('a', mine);
+    await stage.mend('a');
+    assert.deepEqual(stage.saved('ann').paragraphs[0], {id: 'p0', title: 'old', text: 'x', value: 'old', ...expected});
+    assert.match(stage.notices('a'), theirs.includes(mine) ? /was not saved\. a$/ : /^$/);
+  });
+}
+
+test('a shared paragraph that differs from the personal copy causes no round', () => {
+  const [stage, act] = personalised('bob');
+  const {round} = stage.a.exchange;
+  for (const mine of [['title'], ['rename', 'form'], ['type', 'run']]) {
+    act('b', 'type', 'title', 'form');
+    act('a', ...mine);
+  }
+  assert.equal(stage.a.exchange.round, round);
 });

@@ -130,10 +130,11 @@ export class Owner {
     }
     const paragraph = this.note.paragraphs.find(({id}) => id === data.id);
     const late = clusterSeen === 'late';
-    const present = [[paragraph?.title ?? ''], ...Object.entries(paragraph?.settings?.params ?? {})]
-      .map((each) => each.map(String).map(digest).join('='));
+    const own = this.note.config?.personalizedMode === 'true' ? this.copies[`${ticket} ${data.id}`] : paragraph;
+    const present = [[own?.title ?? ''], ...Object.entries(own?.settings?.params ?? {})]
+      .map((each) => each.map(String).map(digest).join('=')).concat(`text:${digest(own?.text ?? '')}`);
     if (late ? op !== 'PATCH_PARAGRAPH' && !this.current.includes(page)
-      : paragraph && clusterSeen?.split(' ').some((each) => !present.includes(each))) {
+      : paragraph && own && clusterSeen?.split(' ').some((each) => !present.includes(each))) {
       return tell('again');
     }
     this.current = this.current.filter((each) => each === page || (!late && op === 'PATCH_PARAGRAPH'));

@@ -14,6 +14,9 @@ public interface LoadedNote {
     String title();
 
     Map<String, Object> formValues();
+
+    /** In personalised mode the user's copy, or empty if there is none yet; otherwise this. */
+    Optional<Editable> forUser(String user);
   }
 
   String id();

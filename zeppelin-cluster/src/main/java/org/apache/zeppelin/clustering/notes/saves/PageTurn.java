@@ -103,7 +103,7 @@ public final class PageTurn {
     }
     leaveTurn = pages.takeTurn();
     paragraph = paragraphId.flatMap(note::paragraph).orElse(null);
-    return mark.kind == Mark.Kind.OPEN ? open() : change(pages);
+    return mark.kind == Mark.Kind.OPEN ? open() : change(pages, user);
   }
 
   private boolean open() throws IOException {
@@ -122,9 +122,9 @@ public final class PageTurn {
     return true;
   }
 
-  private boolean change(NotePages pages) {
+  private boolean change(NotePages pages, String user) {
     changes = ledger.begin(page, mark.round, mark.number);
-    if (!changes || missesChanges()) {
+    if (!changes || missesChanges(user)) {
       return again();
     }
     if (seen.isLate() || !isPatch()) {
@@ -145,9 +145,9 @@ public final class PageTurn {
   }
 
   /** After an outage, all pages send at once. For a patch, the digest of its text is enough. */
-  private boolean missesChanges() {
+  private boolean missesChanges(String user) {
     return (seen.hasDigests() && paragraph != null)
-        ? seen.misses(paragraph.title(), paragraph.formValues())
+        ? paragraph.forUser(user).filter(seen::missesChangeOf).isPresent()
         : seen.isLate() && !isPatch() && ledger.isOvertaken(page);
   }
 

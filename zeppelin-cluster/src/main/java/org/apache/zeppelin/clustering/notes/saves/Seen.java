@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a page had seen when it sent a change, apart from the text. The field {@code clusterSeen} is
- * either "late", or has digests: of the title, and {@code NAME=VALUE} for each form with a text.
+ * What a page had seen when it sent a change. The field {@code clusterSeen} is either "late", or
+ * has digests: of the title, and {@code NAME=VALUE} for each form with a text. In personalised mode
+ * they describe the user's copy, and {@code text:TEXT} follows. {@link Mark} has the shared text.
  */
 final class Seen {
 
@@ -26,6 +27,10 @@ final class Seen {
     return !parts.isEmpty() && !isLate();
   }
 
+  boolean missesChangeOf(LoadedNote.Editable paragraph) {
+    return misses(paragraph.title(), paragraph.formValues()) || differs("text:", paragraph.text());
+  }
+
   /** Whether the change would overwrite a title or a form value that the page has not seen. */
   boolean misses(String title, Map<String, Object> values) {
     return !parts.contains(TextDigest.of(title))
@@ -33,8 +38,11 @@ final class Seen {
   }
 
   private boolean misses(Map.Entry<String, Object> form) {
-    String name = TextDigest.of(form.getKey()) + "=";
+    return differs(TextDigest.of(form.getKey()) + "=", String.valueOf(form.getValue()));
+  }
+
+  private boolean differs(String name, String value) {
     return parts.stream().anyMatch(part -> part.startsWith(name))
-        && !parts.contains(name + TextDigest.of(String.valueOf(form.getValue())));
+        && !parts.contains(name + TextDigest.of(value));
   }
 }

@@ -77,5 +77,15 @@ public final class ZeppelinNote implements LoadedNote {
     public Map<String, Object> formValues() {
       return paragraph.settings.getParams();
     }
+
+    @Override
+    public Optional<Editable> forUser(String user) {
+      if (!paragraph.getNote().isPersonalizedMode()) {
+        return Optional.of(this);
+      }
+      // getUserParagraph would create a copy.
+      Paragraph own = paragraph.getUserParagraphMap().get(user);
+      return Optional.ofNullable(own).map(EditableParagraph::new);
+    }
   }
 }

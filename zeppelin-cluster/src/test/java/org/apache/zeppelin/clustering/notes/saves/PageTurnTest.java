@@ -190,6 +190,28 @@ public class PageTurnTest {
     assertTrue(seen.misses("", Map.of("n", "2")));
   }
 
+  @Test
+  public void personalisedChangeIsComparedWithTheCopyOfItsUser() throws IOException {
+    Paragraph shared = new Paragraph("p", note, null);
+    shared.setTitle("of bob");
+    when(note.getParagraph("p")).thenReturn(shared);
+    String seen = TextDigest.of("") + " text:" + TextDigest.of("");
+    assertFalse(admit("COMMIT_PARAGRAPH", "change page 1 2", seen));
+
+    when(note.isPersonalizedMode()).thenReturn(true);
+    assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 3", seen));
+    assertEquals(Map.of(), shared.getUserParagraphMap());
+
+    Paragraph own = new Paragraph("p", note, null);
+    shared.addUser(own, "ann");
+    assertTrue(admit("COMMIT_PARAGRAPH", "change page 1 4", seen));
+    own.setTitle("from another tab");
+    assertFalse(admit("COMMIT_PARAGRAPH", "change page 1 5", seen));
+    own.setTitle("");
+    own.setText("from another tab");
+    assertFalse(admit("COMMIT_PARAGRAPH", "change page 1 6", seen));
+  }
+
   private boolean commitLate(String mark) throws IOException {
     return admit("COMMIT_PARAGRAPH", mark, "late");
   }

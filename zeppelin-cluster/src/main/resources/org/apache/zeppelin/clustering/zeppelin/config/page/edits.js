@@ -287,11 +287,14 @@ export class Edits {
     if (late || since === undefined || edit?.conflict) {
       return 'late';
     }
-    const {title, params} = fieldsOf(this.note, data.id);
+    const paragraph = (this.personal() && this.copies.known.get(data.id)) || this.paragraph(data.id);
+    if (!paragraph || !premise?.fields.has(data.id)) {
+      return undefined;
+    }
+    const {title, params} = fieldsOf({...this.note, paragraphs: [paragraph]}, data.id);
     const values = Object.entries(params).filter(([, value]) => typeof value === 'string');
-    return premise?.fields.has(data.id) && !this.personal()
-      ? [digest(title ?? ''), ...values.map((each) => each.map(digest).join('='))].join(' ')
-      : undefined;
+    const text = this.personal() ? [`text:${digest(paragraph.text ?? '')}`] : [];
+    return [digest(title ?? ''), ...values.map((each) => each.map(digest).join('=')), ...text].join(' ');
   }
 
   /**
@@ -603,8 +606,11 @@ export class Edits {
       const others = new Map();
       for (const [id, change] of premise?.fields ?? []) {
         if (note.paragraphs.some((each) => each.id === id)) {
-          const base = chain.get(id) ?? fieldsOf(note, id);
-          let mine = late && state === 'new' ? joinFields(change.base, base, change.mine) : change.mine;
+          const waits = late && state === 'new';
+          const shared = fieldsOf(note, id);
+          /* What another tab has changed in the copy remains a reason. */
+          const base = chain.get(id) ?? (waits ? joinFields(fieldsOf(this.note, id), shared, change.base) : shared);
+          let mine = waits ? joinFields(change.base, base, change.mine) : change.mine;
           if (message.op.startsWith('RUN_')) {
             mine = {...mine, params: change.mine.params, config: {...mine.config, enabled: change.mine.config.enabled}};
           }
