@@ -435,3 +435,27 @@ test('a shared paragraph that differs from the personal copy causes no round', (
   }
   assert.equal(stage.a.exchange.round, round);
 });
+
+for (const [what, before, after] of [
+  ['checked boxes', {settings: {params: {value: ['a']}}}, {settings: {params: {value: ['a', 'b']}}}],
+  ['a selected number', {settings: {params: {value: 1}}}, {settings: {params: {value: 2}}}],
+  ['a setting', {config: {enabled: true}}, {config: {enabled: false}}],
+]) {
+  test(`a title in a deaf page spares ${what}`, async () => {
+    const stage = new ModelStage(false);
+    stage.open([{title: 'old', text: 'x'}], {second: 'bob'});
+    const set = (fields) => {
+      stage.b.commit(Object.assign(stage.b.editor('p0'), fields));
+      stage.settle();
+    };
+    const state = ({title, config, settings} = stage.owner.note.paragraphs[0]) => [title, config.enabled ?? true, settings.params.value];
+    set(before);
+    stage.cut('a', 'deaf');
+    set(after);
+    const [, ...theirs] = state();
+    stage.act('a', {kind: 'title', id: 'p0', text: 'mine'});
+    stage.settle();
+    await stage.mend('a');
+    assert.deepEqual([state(), stage.notices('a')], [['mine', ...theirs], '']);
+  });
+}

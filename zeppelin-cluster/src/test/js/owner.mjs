@@ -131,10 +131,12 @@ export class Owner {
     const paragraph = this.note.paragraphs.find(({id}) => id === data.id);
     const late = clusterSeen === 'late';
     const own = this.note.config?.personalizedMode === 'true' ? this.copies[`${ticket} ${data.id}`] : paragraph;
-    const present = [[own?.title ?? ''], ...Object.entries(own?.settings?.params ?? {})]
+    const named = (kind, values = {}) => Object.entries(values).map(([name, value]) => [`${kind}.${name}`, value]);
+    const present = [[own?.title ?? ''], ...named('params', own?.settings?.params), ...named('config', own?.config)]
       .map((each) => each.map(String).map(digest).join('=')).concat(`text:${digest(own?.text ?? '')}`);
+    const isSet = (part) => !part.includes('=') || present.some((each) => each.startsWith(`${part.split('=')[0]}=`));
     if (late ? op !== 'PATCH_PARAGRAPH' && !this.current.includes(page)
-      : paragraph && own && clusterSeen?.split(' ').some((each) => !present.includes(each))) {
+      : paragraph && own && clusterSeen?.split(' ').some((each) => isSet(each) && !present.includes(each))) {
       return tell('again');
     }
     this.current = this.current.filter((each) => each === page || (!late && op === 'PATCH_PARAGRAPH'));

@@ -15,6 +15,8 @@ public interface LoadedNote {
 
     Map<String, Object> formValues();
 
+    Map<String, Object> settings();
+
     /** In personalised mode the user's copy, or empty if there is none yet; otherwise this. */
     Optional<Editable> forUser(String user);
   }

@@ -2,15 +2,22 @@
 package org.apache.zeppelin.clustering.notes.saves;
 
 import com.google.common.base.Splitter;
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * What a page had seen when it sent a change. The field {@code clusterSeen} is either "late", or
- * has digests: of the title, and {@code NAME=VALUE} for each form with a text. In personalised mode
- * they describe the user's copy, and {@code text:TEXT} follows. {@link Mark} has the shared text.
+ * has digests: of the title, and {@code NAME=VALUE} for each form and setting with simple values.
+ * In personalised mode they describe the user's copy, and {@code text:TEXT} follows. {@link Mark}
+ * has the shared text.
  */
 final class Seen {
+
+  private static final Gson GSON = new Gson();
 
   private final List<String> parts;
 
@@ -27,22 +34,43 @@ final class Seen {
     return !parts.isEmpty() && !isLate();
   }
 
+  /** Whether the change would overwrite something that the page has not seen. */
   boolean missesChangeOf(LoadedNote.Editable paragraph) {
-    return misses(paragraph.title(), paragraph.formValues()) || differs("text:", paragraph.text());
+    return !parts.contains(TextDigest.of(paragraph.title()))
+        || misses("params.", paragraph.formValues())
+        || misses("config.", paragraph.settings())
+        || differs("text:", paragraph.text());
   }
 
-  /** Whether the change would overwrite a title or a form value that the page has not seen. */
-  boolean misses(String title, Map<String, Object> values) {
-    return !parts.contains(TextDigest.of(title))
-        || values.entrySet().stream().anyMatch(this::misses);
+  private boolean misses(String kind, Map<String, Object> values) {
+    try {
+      return values != null
+          && values.entrySet().stream()
+              .anyMatch(
+                  each -> differs(TextDigest.of(kind + each.getKey()) + "=", each.getValue()));
+    } catch (ConcurrentModificationException e) {
+      // A run changes these maps without a lock.
+      return true;
+    }
   }
 
-  private boolean misses(Map.Entry<String, Object> form) {
-    return differs(TextDigest.of(form.getKey()) + "=", String.valueOf(form.getValue()));
-  }
-
-  private boolean differs(String name, String value) {
+  private boolean differs(String name, Object value) {
     return parts.stream().anyMatch(part -> part.startsWith(name))
-        && !parts.contains(name + TextDigest.of(value));
+        && !parts.contains(name + TextDigest.of(text(GSON.toJsonTree(value))));
+  }
+
+  /** As JavaScript's {@code String}. Another text, as for 1e21, only costs the page a round. */
+  private static String text(JsonElement value) {
+    if (value.isJsonArray()) {
+      StringJoiner all = new StringJoiner(",");
+      value.getAsJsonArray().forEach(each -> all.add(text(each)));
+      return all.toString();
+    }
+    if (!value.isJsonPrimitive()) {
+      return value.toString();
+    }
+    return value.getAsJsonPrimitive().isNumber()
+        ? value.getAsBigDecimal().stripTrailingZeros().toPlainString()
+        : value.getAsString();
   }
 }

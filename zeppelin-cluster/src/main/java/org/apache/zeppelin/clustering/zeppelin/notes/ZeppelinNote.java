@@ -79,6 +79,11 @@ public final class ZeppelinNote implements LoadedNote {
     }
 
     @Override
+    public Map<String, Object> settings() {
+      return paragraph.getConfig();
+    }
+
+    @Override
     public Optional<Editable> forUser(String user) {
       if (!paragraph.getNote().isPersonalizedMode()) {
         return Optional.of(this);

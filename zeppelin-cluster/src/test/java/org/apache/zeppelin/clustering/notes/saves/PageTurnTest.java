@@ -183,11 +183,46 @@ public class PageTurnTest {
   }
 
   @Test
-  public void titleAndFormValuesThatThePageHasNotSeenAreDetected() {
-    Seen seen = new Seen(TextDigest.of("") + " " + TextDigest.of("n") + "=" + TextDigest.of("1"));
-    assertFalse(seen.misses("", Map.of("n", "1", "added by a run", "2")));
-    assertTrue(seen.misses("title", Map.of("n", "1")));
-    assertTrue(seen.misses("", Map.of("n", "2")));
+  public void fieldsThatThePageHasNotSeenAreDetected() {
+    Paragraph paragraph = new Paragraph("p", note, null);
+    when(note.getParagraph("p")).thenReturn(paragraph);
+    LoadedNote.Editable present = new ZeppelinNote(note).paragraph("p").orElseThrow();
+    Map<String, Map<String, Object>> kinds =
+        Map.of("params", paragraph.settings.getParams(), "config", paragraph.getConfig());
+    Map<String, Object> byText =
+        Map.of(
+            "1.0",
+            "1.0",
+            "10",
+            10.0,
+            "0.5",
+            0.5,
+            "false",
+            false,
+            "a,2",
+            new Object[] {"a", 2},
+            "",
+            List.of());
+    kinds.forEach(
+        (kind, values) -> {
+          values.put("added by a run", "2");
+          for (String text : byText.keySet()) {
+            Seen seen =
+                new Seen(
+                    TextDigest.of("")
+                        + " "
+                        + TextDigest.of(kind + ".n")
+                        + "="
+                        + TextDigest.of(text));
+            byText.forEach(
+                (other, value) -> {
+                  values.put("n", value);
+                  assertEquals(
+                      text + " and " + other, !other.equals(text), seen.missesChangeOf(present));
+                });
+          }
+        });
+    assertTrue(new Seen(TextDigest.of("former title")).missesChangeOf(present));
   }
 
   @Test

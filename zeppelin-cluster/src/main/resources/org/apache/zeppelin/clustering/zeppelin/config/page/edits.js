@@ -2,7 +2,7 @@
 /* Joins the unsaved changes of the user with what the owner of the note reports. Has no clock, socket or DOM. */
 
 import {CONFLICT, Conflicts, signsIn} from './conflicts.js';
-import {WHOLE_NOTE, WITH_TEXT, carrying, contents, fieldsOf, joinFields} from './fields.js';
+import {WHOLE_NOTE, WITH_TEXT, carrying, contents, fieldsOf, joinFields, simpleValues} from './fields.js';
 import {differences, equal, follow, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
 import {placeOf, premiseOf, refuseBehind} from './premises.js';
@@ -291,10 +291,9 @@ export class Edits {
     if (!paragraph || !premise?.fields.has(data.id)) {
       return undefined;
     }
-    const {title, params} = fieldsOf({...this.note, paragraphs: [paragraph]}, data.id);
-    const values = Object.entries(params).filter(([, value]) => typeof value === 'string');
+    const fields = fieldsOf({...this.note, paragraphs: [paragraph]}, data.id);
     const text = this.personal() ? [`text:${digest(paragraph.text ?? '')}`] : [];
-    return [digest(title ?? ''), ...values.map((each) => each.map(digest).join('=')), ...text].join(' ');
+    return [digest(fields.title ?? ''), ...simpleValues(fields).map((each) => each.map(digest).join('=')), ...text].join(' ');
   }
 
   /**

@@ -40,6 +40,19 @@ export function fieldsOf(note, id) {
 }
 
 /**
+ * Names and values of the forms and settings that hold a simple value or a list of them, as text. That leaves out the
+ * settings of charts, which each page also writes by itself when it draws a result.
+ * @param {Fields} fields
+ * @returns {string[][]}
+ */
+export function simpleValues({config, params}) {
+  return Object.entries({config, params})
+    .flatMap(([kind, values]) => Object.entries(values).map(([name, value]) => [`${kind}.${name}`, value]))
+    .filter(([name, value]) => !DERIVED.test(name) && [value].flat().every((each) => /string|number|boolean/.test(typeof each)))
+    .map((each) => each.map(String));
+}
+
+/**
  * The paragraphs whose content a message carries.
  * @param {Message} message
  * @returns {({id: string, paragraph?: string} & Fields)[]}
