@@ -88,7 +88,7 @@ public class ReplacedNotesIT {
   public void aReloadOfADamagedFileKeepsTheNoteAndSaysSo() throws Exception {
     String note = cluster.note(1, "damaged", "%md precious");
     Path file = SHARED.dir().resolve("notebook/damaged_" + note + ".zpln");
-    try (Browser page = Browser.open(cluster, 2, note)) {
+    try (Browser page = Browser.open(cluster, 1, note)) {
       Files.writeString(file, "<<<<<<< HEAD");
       String error = assertThrows(IOException.class, () -> reload(3, note)).getMessage();
       assertTrue(read(note).contains("precious"));

@@ -447,6 +447,10 @@ final class ClusterMember
     return Optional.of(notes);
   }
 
+  boolean hasOwnStorage() {
+    return services.storage().isPresent();
+  }
+
   private Optional<String> lateList(AuthorizationService permissions, Set<String> names) {
     try {
       return access.noteList().isLate()

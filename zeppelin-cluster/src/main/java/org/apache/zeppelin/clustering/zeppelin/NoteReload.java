@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,10 @@ final class NoteReload {
       return member.localNotes().inMemory(noteId).isPresent() && !replaces() && fileHasOtherCode()
           ? Optional.of(RefusalException.reloadDuringUse())
           : Optional.empty();
+    } catch (CorruptedNoteException e) {
+      // Its message quotes the whole file.
+      LOGGER.warn("Damaged note not reloaded note={}", noteId);
+      return Optional.of(RefusalException.unreadable());
     } catch (IOException e) {
       LOGGER.warn("Note not reloaded note={}", noteId, e);
       return Optional.of(RefusalException.unreadable());
@@ -71,17 +76,23 @@ final class NoteReload {
   /** False if a save is due or has passed meanwhile: it gives the file the code in memory. */
   private boolean fileHasOtherCode() throws IOException {
     Optional<List<String>> saved = savedCode();
-    return saved.isPresent()
+    return !member.hasOwnStorage()
+        && saved.isPresent()
         && !member.localNotes().stored(noteId).map(NoteReload::code).equals(saved)
         && savedCode().equals(saved);
   }
 
   private Optional<List<String>> savedCode() throws IOException {
-    return member
-        .localNotes()
-        .inMemory(noteId)
-        .map(NoteReload::code)
-        .filter(code -> !member.saver().isUnsaved(noteId));
+    try {
+      return member
+          .localNotes()
+          .inMemory(noteId)
+          .map(NoteReload::code)
+          .filter(code -> !member.saver().isUnsaved(noteId));
+    } catch (IndexOutOfBoundsException e) {
+      // Another request is removing a paragraph.
+      return Optional.empty();
+    }
   }
 
   /** Without results, forms and settings, which a run changes between its saves. */

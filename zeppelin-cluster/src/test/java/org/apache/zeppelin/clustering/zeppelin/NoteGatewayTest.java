@@ -97,6 +97,14 @@ public class NoteGatewayTest {
   }
 
   @Test
+  public void ownStorageHasNoFileThatAReloadCouldMiss() {
+    when(member.hasOwnStorage()).thenReturn(true);
+    when(member.localNotes().idle("note")).thenReturn(false);
+    notes.reloads("note");
+    verify(request, never()).refuse(any());
+  }
+
+  @Test
   public void aRunThatBeginsDuringARestoreKeepsItsNote() throws IOException {
     when(member.localNotes().idle("note")).thenReturn(false);
     assertThrows(RefusalException.class, this::restore);
