@@ -459,3 +459,15 @@ for (const [what, before, after] of [
     assert.deepEqual([state(), stage.notices('a')], [['mine', ...theirs], '']);
   });
 }
+
+test('typing causes no round if a reader has created the personal copy unseen', () => {
+  const [stage, act] = personalised('bob');
+  const {round} = stage.a.exchange;
+  act('a', 'insert');
+  const {id} = stage.saved('ann').paragraphs[1];
+  for (const kind of ['type', 'run']) {
+    stage.act('a', {kind, id, text: 'typed'});
+    stage.settle();
+  }
+  assert.deepEqual([stage.a.exchange.round, stage.saved('ann').paragraphs[1].text], [round, 'typed']);
+});

@@ -134,9 +134,10 @@ export class Owner {
     const named = (kind, values = {}) => Object.entries(values).map(([name, value]) => [`${kind}.${name}`, value]);
     const present = [[own?.title ?? ''], ...named('params', own?.settings?.params), ...named('config', own?.config)]
       .map((each) => each.map(String).map(digest).join('=')).concat(`text:${digest(own?.text ?? '')}`);
-    const isSet = (part) => !part.includes('=') || present.some((each) => each.startsWith(`${part.split('=')[0]}=`));
+    const parts = clusterSeen?.split(' ');
+    const isNamed = (each) => parts.some((part) => part.startsWith(each.match(/^.*[=:]|/)[0]));
     if (late ? op !== 'PATCH_PARAGRAPH' && !this.current.includes(page)
-      : paragraph && own && clusterSeen?.split(' ').some((each) => isSet(each) && !present.includes(each))) {
+      : paragraph && own && parts && present.some((each) => isNamed(each) && !parts.includes(each))) {
       return tell('again');
     }
     this.current = this.current.filter((each) => each === page || (!late && op === 'PATCH_PARAGRAPH'));

@@ -292,7 +292,9 @@ export class Edits {
       return undefined;
     }
     const fields = fieldsOf({...this.note, paragraphs: [paragraph]}, data.id);
-    const text = this.personal() ? [`text:${digest(paragraph.text ?? '')}`] : [];
+    /* A copy that the page has not got yet can be older than the patches. */
+    const copies = this.personal() ? [paragraph, this.copies.origins.get(data.id)?.first ?? paragraph] : [];
+    const text = new Set(copies.map((each) => `text:${digest(each.text ?? '')}`));
     return [digest(fields.title ?? ''), ...simpleValues(fields).map((each) => each.map(digest).join('=')), ...text].join(' ');
   }
 
