@@ -471,3 +471,30 @@ test('typing causes no round if a reader has created the personal copy unseen', 
   }
   assert.deepEqual([stage.a.exchange.round, stage.saved('ann').paragraphs[1].text], [round, 'typed']);
 });
+
+test('an outdated personal copy in the status of a run causes no round', () => {
+  const [stage, act] = personalised('bob');
+  const {round} = stage.a.exchange;
+  const paragraph = structuredClone(stage.owner.copies['ann p0']);
+  act('a', 'title', 'form', 'type', 'run');
+  stage.a.exchange.fromServer({op: 'PARAGRAPH', data: {paragraph}});
+  stage.act('a', {kind: 'title', id: 'p0', text: 'third'});
+  stage.settle();
+  assert.deepEqual([stage.a.exchange.round, stage.saved('ann').paragraphs[0].title], [round, 'third']);
+});
+
+test('a form value that "Run all" has not reached is no reason against the next run', () => {
+  const stage = new ModelStage(false);
+  stage.open([{title: 'old', text: 'x', value: 'old'}], {});
+  const {a} = stage;
+  stage.act('a', {kind: 'fill', id: 'p0', text: 'new'});
+  a.send('RUN_ALL_PARAGRAPHS', {paragraphs: JSON.stringify([{id: 'p0', title: 'old', paragraph: 'x', params: {value: 'new'}}])});
+  /* The owner keeps the former values of the paragraphs behind an error. */
+  a.connection.up.length = 0;
+  for (const outcome of ['done', 'saved']) {
+    a.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome, number: a.exchange.number}});
+  }
+  a.run('p0');
+  stage.settle();
+  assert.deepEqual([stage.notices('a'), stage.owner.runs.map(({params}) => params.value)], ['', ['new']]);
+});

@@ -12,8 +12,8 @@ import java.util.StringJoiner;
 /**
  * What a page had seen when it sent a change. The field {@code clusterSeen} is either "late", or
  * has digests: of the title, and {@code NAME=VALUE} for each form and setting with simple values.
- * In personalised mode they describe the user's copy, and {@code text:TEXT} follows for each text
- * that it may have. {@link Mark} has the shared text.
+ * In personalised mode they describe all recent versions of the user's copy, each also with {@code
+ * text:TEXT}. {@link Mark} has the shared text.
  */
 final class Seen {
 

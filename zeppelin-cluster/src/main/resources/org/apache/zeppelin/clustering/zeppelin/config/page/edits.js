@@ -2,7 +2,7 @@
 /* Joins the unsaved changes of the user with what the owner of the note reports. Has no clock, socket or DOM. */
 
 import {CONFLICT, Conflicts, signsIn} from './conflicts.js';
-import {WHOLE_NOTE, WITH_TEXT, carrying, contents, fieldsOf, joinFields, simpleValues} from './fields.js';
+import {WHOLE_NOTE, WITH_TEXT, carrying, contents, digestsOf, fieldsOf, joinFields} from './fields.js';
 import {differences, equal, follow, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
 import {placeOf, premiseOf, refuseBehind} from './premises.js';
@@ -287,15 +287,10 @@ export class Edits {
     if (late || since === undefined || edit?.conflict) {
       return 'late';
     }
-    const paragraph = (this.personal() && this.copies.known.get(data.id)) || this.paragraph(data.id);
-    if (!paragraph || !premise?.fields.has(data.id)) {
-      return undefined;
-    }
-    const fields = fieldsOf({...this.note, paragraphs: [paragraph]}, data.id);
-    /* A copy that the page has not got yet can be older than the patches. */
-    const copies = this.personal() ? [paragraph, this.copies.origins.get(data.id)?.first ?? paragraph] : [];
-    const text = new Set(copies.map((each) => `text:${digest(each.text ?? '')}`));
-    return [digest(fields.title ?? ''), ...simpleValues(fields).map((each) => each.map(digest).join('=')), ...text].join(' ');
+    const paragraph = this.paragraph(data.id);
+    return paragraph && premise?.fields.has(data.id)
+      ? (this.personal() ? this.copies.see(paragraph) : digestsOf(paragraph)).join(' ')
+      : undefined;
   }
 
   /**
@@ -314,12 +309,10 @@ export class Edits {
   answered(request, text) {
     const {edit, state, message: {op, data}, premise} = request;
     const paragraph = this.paragraph(data.id);
-    if (state === 'done' && op.startsWith('RUN_')) {
-      /* The message about a run can come after the next request has left. */
-      for (const each of this.note.paragraphs) {
-        const change = premise?.fields.get(each.id);
-        Object.assign(each, change && withFields(each, joinFields(change.base, change.mine, fieldsOf(this.note, each.id))));
-      }
+    const change = premise?.fields.get(data.id);
+    if (state === 'done' && op === 'RUN_PARAGRAPH' && paragraph && change) {
+      /* The message about a run can come after the next request has left. "Run all" may never reach a paragraph. */
+      Object.assign(paragraph, withFields(paragraph, joinFields(change.base, change.mine, fieldsOf(this.note, data.id))));
     }
     if (state !== 'done' && op === 'PARAGRAPH_REMOVE') {
       request.refusal = 'Somebody else has changed the paragraph meanwhile';

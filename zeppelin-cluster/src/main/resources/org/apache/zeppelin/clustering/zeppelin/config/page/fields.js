@@ -2,9 +2,10 @@
 /* Titles, settings and form values. Zeppelin's messages carry all of them, whichever the user has changed. */
 
 import {equal} from './note.js';
+import {digest} from './text.js';
 
 /**
- * @import {Message, Note} from './note.js'
+ * @import {Message, Note, Paragraph} from './note.js'
  * @typedef {{title?: string, config: Record<string, any>, params: Record<string, any>}} Fields
  */
 
@@ -40,16 +41,15 @@ export function fieldsOf(note, id) {
 }
 
 /**
- * Names and values of the forms and settings that hold a simple value or a list of them, as text. That leaves out the
- * settings of charts, which each page also writes by itself when it draws a result.
- * @param {Fields} fields
- * @returns {string[][]}
+ * Digests of the title, and of each form and setting with a simple value or a list of them; see Seen.java. That leaves
+ * out the settings of charts, which each page also writes by itself when it draws a result.
+ * @param {Paragraph} paragraph
  */
-export function simpleValues({config, params}) {
-  return Object.entries({config, params})
-    .flatMap(([kind, values]) => Object.entries(values).map(([name, value]) => [`${kind}.${name}`, value]))
-    .filter(([name, value]) => !DERIVED.test(name) && [value].flat().every((each) => /string|number|boolean/.test(typeof each)))
-    .map((each) => each.map(String));
+export function digestsOf({title, config, settings}) {
+  const values = Object.entries({config: {...PARAGRAPH_DEFAULTS, ...config}, params: formValues(settings)})
+    .flatMap(([kind, all]) => Object.entries(all).map(([name, value]) => [`${kind}.${name}`, value]))
+    .filter(([name, value]) => !DERIVED.test(name) && [value].flat().every((each) => /string|number|boolean/.test(typeof each)));
+  return [[title ?? ''], ...values].map((each) => each.map(String).map(digest).join('='));
 }
 
 /**

@@ -2,13 +2,15 @@
 /* In personalised mode, a page shows more than the user's copy of a paragraph has: Zeppelin applies patches only to
  * the shared paragraph, and some of its messages have the shared note. So only the changes of a copy are news. */
 
-import {joinFields} from './fields.js';
+import {digestsOf, joinFields} from './fields.js';
 import {digest, merge} from './text.js';
 
 /**
  * @import {Conflicts} from './conflicts.js'
  * @import {Paragraph} from './note.js'
  */
+
+const MAX_DIGESTS = 200;
 
 export class PersonalCopies {
   /**
@@ -22,7 +24,22 @@ export class PersonalCopies {
     this.lacking = new Set();
     /** @type {Map<string, {first: Paragraph, texts: Set<string>}>} Zeppelin creates an unknown copy from any of these */
     this.origins = new Map();
+    /** @type {Map<string, string[]>} by id, the newest first */
+    this.digests = new Map();
     this.conflicts = conflicts;
+    copies.forEach((copy) => this.see(copy));
+  }
+
+  /**
+   * Returns the digests of this version and of earlier ones. The user's copy can have any of their values, because
+   * Zeppelin reports the status of a run with a copy of that copy, which it does not keep up to date.
+   * @param {Paragraph} paragraph
+   */
+  see(paragraph) {
+    const present = [...digestsOf(paragraph), `text:${digest(paragraph.text ?? '')}`];
+    const all = [...new Set([...present, ...this.digests.get(paragraph.id) ?? []])];
+    this.digests.set(paragraph.id, all.slice(0, MAX_DIGESTS));
+    return all;
   }
 
   /**
@@ -36,6 +53,7 @@ export class PersonalCopies {
     }
     if (!this.known.has(id)) {
       const origin = this.origins.get(id) ?? {first: {...paragraph}, texts: new Set()};
+      this.see(origin.first);
       origin.texts.add(digest(text));
       this.origins.set(id, origin);
     }
@@ -73,6 +91,7 @@ export class PersonalCopies {
       ?? (origin?.texts.has(digest(copy.text ?? '')) ? {...origin.first, text: copy.text} : origin?.first);
     this.origins.delete(copy.id);
     this.known.set(copy.id, {...copy});
+    this.see(copy);
     if (base && shown) {
       const {text, conflict} = merge(base.text ?? '', shown.text ?? '', copy.text ?? '');
       copy.text = text;
