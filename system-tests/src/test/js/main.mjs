@@ -7,12 +7,18 @@
  * browsers of its own, and all play at the same time. A failure does not end the trial. */
 
 import assert from 'node:assert/strict';
+import {randomUUID} from 'node:crypto';
+import {writeFileSync} from 'node:fs';
+import {resolve} from 'node:path';
 import {castOf, playSeed, SITUATIONS} from '../../../../zeppelin-cluster/src/test/js/trial.mjs';
 import {BrowserStage} from './stage.mjs';
 
 const STEPS = 4;
 const [clusterUrls, plainUrl, ...lanes] = process.argv.slice(2);
 const stages = [];
+
+/** The classic interface starts no paragraph while the whole note runs. */
+const ONLY_NEW = 'a form value passes while the whole note runs with an unsent one';
 
 const CASES = {
   ...SITUATIONS,
@@ -28,6 +34,24 @@ const CASES = {
     await stage.until(async () => assert.ok(await stage.b.ask('beats') > beats + 5));
     await stage.mend('a');
     assert.equal((await stage.call('GET', `${stage.id}/paragraph/${id}`)).status, 'READY');
+  },
+
+  async [ONLY_NEW](stage) {
+    const gate = resolve(randomUUID());
+    await stage.open([{text: `%sample wait ${gate}`}, {text: '%md ${value=0}', value: 'old'}], {});
+    const [first, {id}] = (await stage.view('a')).paragraphs;
+    await stage.act('a', {kind: 'fill', id, text: 'unsent'});
+    await stage.a.insist('click', 'runAll');
+    await stage.a.confirm();
+    try {
+      await stage.until(async () => assert.equal((await stage.call('GET', `${stage.id}/paragraph/${first.id}`)).status, 'RUNNING'));
+      await stage.act('a', {kind: 'form', id, text: 'third'});
+      await stage.until(async () => assert.match(await stage.result(id), /third/));
+    } finally {
+      writeFileSync(gate, '');
+    }
+    await stage.settle();
+    assert.equal(await stage.notices('a'), '');
   },
 
   async 'text stays when the browser reports that it is offline'(stage) {
@@ -55,7 +79,8 @@ const CASES = {
 async function playLane(lane) {
   const [program, look, list] = lane.split(':');
   const parts = list.split(',');
-  const cases = Object.keys(CASES).filter((name) => parts.some((part) => part === 'cases' || name.includes(part)));
+  const cases = Object.keys(CASES).filter((name) => parts.some((part) => part === 'cases' || name.includes(part)))
+    .filter((name) => name !== ONLY_NEW || look === 'new');
   const seeds = parts.filter((part) => /^\d/.test(part)).map((part) => part.split('-').map(Number))
     .flatMap(([from, to = from]) => Array.from({length: to - from + 1}, (_, i) => from + i));
   assert.ok(cases.length + seeds.length > 0, `${list} names no seed and no case`);

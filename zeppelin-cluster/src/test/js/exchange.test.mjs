@@ -483,18 +483,45 @@ test('an outdated personal copy in the status of a run causes no round', () => {
   assert.deepEqual([stage.a.exchange.round, stage.saved('ann').paragraphs[0].title], [round, 'third']);
 });
 
-test('a form value that "Run all" has not reached is no reason against the next run', () => {
+/** Page "a" starts "Run all" with a form value that it has not sent before. */
+function runningAll(cast) {
   const stage = new ModelStage(false);
-  stage.open([{title: 'old', text: 'x', value: 'old'}], {});
-  const {a} = stage;
+  stage.open([{title: 'old', text: 'x', value: 'old'}], cast);
   stage.act('a', {kind: 'fill', id: 'p0', text: 'new'});
-  a.send('RUN_ALL_PARAGRAPHS', {paragraphs: JSON.stringify([{id: 'p0', title: 'old', paragraph: 'x', params: {value: 'new'}}])});
-  /* The owner keeps the former values of the paragraphs behind an error. */
-  a.connection.up.length = 0;
-  for (const outcome of ['done', 'saved']) {
-    a.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome, number: a.exchange.number}});
-  }
-  a.run('p0');
+  stage.a.send('RUN_ALL_PARAGRAPHS', {paragraphs: JSON.stringify([{id: 'p0', title: 'old', paragraph: 'x', params: {value: 'new'}}])});
   stage.settle();
-  assert.deepEqual([stage.notices('a'), stage.owner.runs.map(({params}) => params.value)], ['', ['new']]);
+  return stage;
+}
+
+for (const personal of [false, true]) {
+  for (const ended of [false, true]) {
+    for (const [kind, values] of [['run', ['new']], ['form', ['third']], ['title', []]]) {
+      const when = `${ended ? 'after' : 'during'} "Run all"${personal ? ' in personalised mode' : ''}`;
+      test(`"${kind}" in a paragraph that was not reached passes ${when}`, () => {
+        const stage = runningAll({personal});
+        const {a, owner} = stage;
+        const {round} = a.exchange;
+        /* ZeppelinRun.takeBackPage, after an error above the paragraph. */
+        for (const each of ended ? [...owner.note.paragraphs, ...Object.values(owner.copies)] : []) {
+          each.settings = {params: {value: 'old'}};
+        }
+        stage.act('a', {kind, id: 'p0', text: 'third'});
+        stage.settle();
+        assert.deepEqual([stage.notices('a'), a.exchange.round, owner.runs.map(({params}) => params.value)], ['', round, values]);
+      });
+    }
+  }
+}
+
+test('a value of an earlier "Run all" hides no change of a colleague', async () => {
+  const stage = runningAll({second: 'bob'});
+  stage.act('a', {kind: 'form', id: 'p0', text: 'third'});
+  stage.settle();
+  stage.cut('a', 'deaf');
+  for (const [page, kind] of [['b', 'form'], ['a', 'title']]) {
+    stage.act(page, {kind, id: 'p0', text: 'new'});
+    stage.settle();
+  }
+  await stage.mend('a');
+  assert.deepEqual(stage.saved().paragraphs[0], {id: 'p0', title: 'new', text: 'x', value: 'new'});
 });

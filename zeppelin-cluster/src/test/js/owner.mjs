@@ -207,6 +207,15 @@ export class Owner {
         }
         return () => this.viewers.forEach(({down, user}) =>
           down.push(JSON.stringify({op: 'PARAGRAPH', data: {paragraph: this.copyOf(paragraph, user)}})));
+      case 'RUN_ALL_PARAGRAPHS':
+        /* ZeppelinRun.savePage, which tells no page. The run has not reached a paragraph yet. */
+        for (const sent of JSON.parse(data.paragraphs)) {
+          const shared = paragraphs.find((each) => each.id === sent.id);
+          for (const each of shared ? [this.copyOf(shared, author.user), shared] : []) {
+            Object.assign(each, {title: sent.title, config: {...each.config, ...sent.config}, settings: {params: sent.params}});
+          }
+        }
+        return () => this.others.push({op, data});
       default:
         return () => this.others.push({op, data});
     }

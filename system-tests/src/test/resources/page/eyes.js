@@ -12,7 +12,8 @@
     form: '.form-item input, .dynamicForm input',
     body: '.paragraph-container, .paragraphFooter',
     name: 'zeppelin-notebook-action-bar zeppelin-elastic-input p, p.form-control-title',
-    confirm: '.ant-modal-confirm-btns .ant-btn-primary, .bootstrap-dialog.in .btn-primary',
+    runAll: 'button[nztooltiptitle="Run all paragraphs"], [ng-click^="runAllParagraphs"]',
+    confirm: '.ant-modal-confirm-btns .ant-btn-primary, .ant-popover-buttons .ant-btn-primary, .bootstrap-dialog.in .btn-primary',
     personalise: 'zeppelin-notebook-action-bar button[nztooltiptitle*="personal"], [ng-click^="toggleNotePersonalizedMode"]',
     dialog: '.ant-modal, .bootstrap-dialog',
   };

@@ -71,6 +71,8 @@ export class Edits {
     this.discarded = new Map();
     /** @type {Map<string, string>} by paragraph id: the text that Zeppelin's code takes for saved despite a draft */
     this.beforeDraft = new Map();
+    /** @type {Map<string, string[]>} by id: digests of the fields that "Run all" has sent, and the owner has not reported */
+    this.unreached = new Map();
     /** While positive, the owner's messages leave the user in the present editor. */
     this.unsettledTicks = 0;
     this.conflicts = new Conflicts(page, (paragraph) => this.name(paragraph));
@@ -289,7 +291,7 @@ export class Edits {
     }
     const paragraph = this.paragraph(data.id);
     return paragraph && premise?.fields.has(data.id)
-      ? (this.personal() ? this.copies.see(paragraph) : digestsOf(paragraph)).join(' ')
+      ? [...this.personal() ? this.copies.see(paragraph) : digestsOf(paragraph), ...this.unreached.get(data.id) ?? []].join(' ')
       : undefined;
   }
 
@@ -311,8 +313,11 @@ export class Edits {
     const paragraph = this.paragraph(data.id);
     const change = premise?.fields.get(data.id);
     if (state === 'done' && op === 'RUN_PARAGRAPH' && paragraph && change) {
-      /* The message about a run can come after the next request has left. "Run all" may never reach a paragraph. */
+      /* The message about a run can come after the next request has left. */
       Object.assign(paragraph, withFields(paragraph, joinFields(change.base, change.mine, fieldsOf(this.note, data.id))));
+    } else if (state === 'done' && op === 'RUN_ALL_PARAGRAPHS') {
+      /* The owner has these fields during the run. If that does not reach a paragraph, it returns to the former ones. */
+      this.unreached = new Map(contents(request.message).map(({id, ...fields}) => [id, digestsOf(withFields({id}, fields))]));
     }
     if (state !== 'done' && op === 'PARAGRAPH_REMOVE') {
       request.refusal = 'Somebody else has changed the paragraph meanwhile';
@@ -501,6 +506,10 @@ export class Edits {
     const shown = this.withOwnChanges(former);
     follow(this.note, message);
     this.conflicts.read(paragraph, former);
+    /* A personal copy in a message can be outdated. */
+    if (!this.personal()) {
+      this.unreached.delete(former.id);
+    }
     /* An echo that the user does not expect would reset a form or a title under the cursor. */
     const unexpected = own && own.message.op !== 'RUN_PARAGRAPH' && (own.late || own.since === undefined);
     if (otherText || !unexpected || !looksSame(shown, this.withOwnChanges(paragraph))) {
