@@ -82,7 +82,9 @@ export class BrowserStage {
     for (const seat of [this.a, this.b]) {
       lines.push(seat === this.a ? 'page a' : 'page b', ...await seat.ask('log', 25).catch((error) => [error.message]));
       seat.relay.set();
-      await seat.close().catch(() => delete seat.user);
+      await seat.close().catch(() => {});
+      /* The next part loads the interface again. A dialog would stay open. */
+      delete seat.user;
     }
     return lines;
   }

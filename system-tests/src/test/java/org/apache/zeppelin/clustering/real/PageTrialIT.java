@@ -25,6 +25,10 @@ public class PageTrialIT {
   private static final Path SCRIPTS = Path.of("src/test/js").toAbsolutePath();
   private static final int SERVERS = 2;
 
+  /** With Git, a plain server fails one of two renames at the same moment. */
+  private static final String WITHOUT_GIT =
+      "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
+
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   @Test
@@ -48,7 +52,14 @@ public class PageTrialIT {
     try (RealCluster cluster =
             RealCluster.up(dir.resolve("cluster"), SERVERS, "--shiro", shared.toString());
         RealCluster plain =
-            RealCluster.up(dir.resolve("plain"), 1, "--plain", "--shiro", single.toString())) {
+            RealCluster.up(
+                dir.resolve("plain"),
+                1,
+                "--plain",
+                "--shiro",
+                single.toString(),
+                "--set",
+                WITHOUT_GIT)) {
       cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
       List<String> command = new ArrayList<>(List.of("node", SCRIPTS + "/main.mjs"));
       command.addAll(List.of(cluster.url(1) + "," + cluster.url(2), plain.url(1)));
