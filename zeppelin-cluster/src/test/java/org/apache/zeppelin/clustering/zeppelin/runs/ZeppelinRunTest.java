@@ -24,10 +24,12 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
@@ -235,6 +237,32 @@ public class ZeppelinRunTest {
     run.takeBackPage();
     assertEquals("former", shared.getText());
     assertEquals("former", shared.getUserParagraph("ann").getText());
+  }
+
+  @Test
+  public void aStoppedRunTakesBackNoLaterRequest() throws IOException {
+    List<Consumer<Paragraph>> requests =
+        List.of(
+            paragraph -> paragraph.setText(String.join("", "se", "nt")),
+            paragraph -> paragraph.settings.setParams(new HashMap<>(Map.of("value", "sent"))),
+            paragraph -> paragraph.mergeConfig(Map.of("lineNumbers", true)),
+            paragraph -> paragraph.setTitle("later"));
+    for (Consumer<Paragraph> request : requests) {
+      Note note = new Note();
+      ZeppelinRun run = personalRun(mock(ZeppelinRuns.class), note);
+      Paragraph paragraph = note.getParagraph("p");
+      paragraph.setText("former");
+      run.add(
+          "p", new PageParagraph(Map.of("paragraph", "sent", "params", Map.of("value", "sent"))));
+      run.savePage();
+      request.accept(paragraph);
+      Map<String, Object> config = new HashMap<>(paragraph.getConfig());
+
+      run.takeBackPage();
+      assertEquals("sent", paragraph.getText());
+      assertEquals(Map.of("value", "sent"), paragraph.settings.getParams());
+      assertEquals(config, paragraph.getConfig());
+    }
   }
 
   @Test
