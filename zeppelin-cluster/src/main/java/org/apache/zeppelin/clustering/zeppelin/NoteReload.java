@@ -69,7 +69,10 @@ final class NoteReload {
   private void replace() throws IOException {
     if (!member.saver().isUnsaved(noteId)) {
       began = true;
+      String rounds = member.contexts().rounds(noteId);
       member.localNotes().replaceByStored(noteId);
+      // Otherwise the next change of each page would look like an interruption.
+      member.contexts().continueRounds(noteId, rounds);
     }
   }
 

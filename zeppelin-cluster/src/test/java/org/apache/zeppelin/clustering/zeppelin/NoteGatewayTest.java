@@ -11,6 +11,7 @@ import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -33,6 +34,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Before;
 import org.junit.Test;
+import org.mockito.InOrder;
 
 public class NoteGatewayTest {
 
@@ -82,6 +84,19 @@ public class NoteGatewayTest {
     assertTrue(notes.reloads("note"));
     verify(member.localNotes()).replaceByStored("note");
     verify(request, never()).refuse(any());
+  }
+
+  @Test
+  public void pagesContinueTheirRoundsAfterAReload() throws IOException {
+    doAnswer(answerVoid((String id, Long millis, OwnerAction action) -> action.run()))
+        .when(open)
+        .whileAlone(any(), anyLong(), any());
+    when(member.contexts().rounds("note")).thenReturn("page:7");
+    notes.reloads("note");
+    InOrder order = inOrder(member.contexts(), member.localNotes());
+    order.verify(member.contexts()).rounds("note");
+    order.verify(member.localNotes()).replaceByStored("note");
+    order.verify(member.contexts()).continueRounds("note", "page:7");
   }
 
   @Test
