@@ -513,15 +513,23 @@ for (const personal of [false, true]) {
   }
 }
 
-test('a value of an earlier "Run all" hides no change of a colleague', async () => {
-  const stage = runningAll({second: 'bob'});
-  stage.act('a', {kind: 'form', id: 'p0', text: 'third'});
-  stage.settle();
-  stage.cut('a', 'deaf');
-  for (const [page, kind] of [['b', 'form'], ['a', 'title']]) {
-    stage.act(page, {kind, id: 'p0', text: 'new'});
-    stage.settle();
-  }
-  await stage.mend('a');
-  assert.deepEqual(stage.saved().paragraphs[0], {id: 'p0', title: 'new', text: 'x', value: 'new'});
-});
+for (const offline of [false, true]) {
+  test(`a value of an earlier "Run all" hides no change of a colleague${offline ? ' after an outage' : ''}`, async () => {
+    const stage = runningAll({second: 'bob'});
+    const act = (page, kind, text) => {
+      stage.act(page, {kind, id: 'p0', text});
+      stage.settle();
+    };
+    if (offline) {
+      stage.cut('a', 'closed');
+    }
+    act('b', 'title', 'theirs');
+    act('b', 'form', 'third');
+    await stage.mend('a');
+    stage.cut('a', 'deaf');
+    act('b', 'form', 'new');
+    act('a', 'title', 'mine');
+    await stage.mend('a');
+    assert.deepEqual(stage.saved().paragraphs[0], {id: 'p0', title: 'mine', text: 'x', value: 'new'});
+  });
+}

@@ -647,6 +647,7 @@ export class Edits {
     const doubtful = saved === undefined ? new Set() : this.settle(note, saved);
     if (!this.personal(note)) {
       this.copies = new PersonalCopies([], this.conflicts);
+      this.unreached.clear();
     } else if (saved === undefined) {
       this.rebaseOnShared(note);
     } else {
