@@ -145,8 +145,13 @@ class RestClient {
     HttpResponse<String> response =
         http.send(
             request.timeout(Duration.ofMinutes(3)).build(), HttpResponse.BodyHandlers.ofString());
-    JsonObject json = GSON.fromJson(response.body(), JsonObject.class);
-    if (response.statusCode() / 100 != 2 && !(json != null && json.has("body"))) {
+    boolean refused = response.statusCode() / 100 != 2;
+    // The errors of Jetty and of load balancers are pages.
+    JsonObject json =
+        refused && !response.body().startsWith("{")
+            ? null
+            : GSON.fromJson(response.body(), JsonObject.class);
+    if (refused && !(json != null && json.has("body"))) {
       throw new IOException(response.statusCode() + ": " + response.body());
     }
     return json == null ? null : json.get("body");
