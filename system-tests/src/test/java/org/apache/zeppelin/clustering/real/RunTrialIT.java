@@ -186,13 +186,16 @@ public class RunTrialIT {
         "seed " + SEED + ", " + runs + " runs, " + FAULTS + " faults, jobs " + verdicts;
     System.out.println(summary);
     Map<EffectRules.Defect, Integer> counts = new TreeMap<>();
+    // Often only the message is left of a run on another machine.
+    StringBuilder message = new StringBuilder(summary);
     EffectRules.check(batches, journal)
         .forEach(
             (defect, cases) -> {
               counts.put(defect, cases.size());
               cases.stream().limit(20).forEach(each -> System.out.println(defect + ": " + each));
+              message.append("\n").append(defect).append(": ").append(cases.get(0));
             });
-    assertEquals(summary + "; the output has the cases", Map.of(), counts);
+    assertEquals(message + "\nThe output has all cases", Map.of(), counts);
     assertTrue(summary, verdicts.getOrDefault(Batch.Verdict.SUCCEEDED, 0) > RUNS / 2);
     return null;
   }

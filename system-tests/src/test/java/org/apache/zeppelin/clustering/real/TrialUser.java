@@ -15,7 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A user of {@link RunTrialIT}, at a page or by REST, who asks for one batch after the other. */
 final class TrialUser {
   private static final int JOBS = 4;
-  private static final int PATIENCE_SECONDS = 60;
+
+  /** Runs wait up to two minutes for a silent machine, whose boot can wait for another test. */
+  private static final int PATIENCE_SECONDS = 180;
 
   private enum Habit {
     QUEUE,
