@@ -20,9 +20,9 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests the copies of the permissions that each server has. */
+@Category(Slow.class)
 public class PermissionCopiesTest extends PermissionServers {
 
-  @Category(Slow.class)
   @Test
   public void theNextOwnerHasThePermissionsThatTheLastOneCommitted() throws Exception {
     make(0, "n", ANNS);
@@ -84,7 +84,6 @@ public class PermissionCopiesTest extends PermissionServers {
     return new PermissionImport(nodes.get(server).metadata, nodes.get(server).servers);
   }
 
-  @Category(Slow.class)
   @Test
   public void permissionsAreAppliedBeforeLaterEntriesOfTheLog() throws Exception {
     List<String> unknown = new CopyOnWriteArrayList<>();
@@ -110,7 +109,6 @@ public class PermissionCopiesTest extends PermissionServers {
     assertEquals(List.of(), unknown);
   }
 
-  @Category(Slow.class)
   @Test
   public void committedPermissionsAreCopiedToZeppelin() throws Exception {
     make(0, "before", ANNS);

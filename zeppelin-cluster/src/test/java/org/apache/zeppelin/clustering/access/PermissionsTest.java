@@ -24,6 +24,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests reads and changes of permissions on three servers. */
+@Category(Slow.class)
 public class PermissionsTest extends PermissionServers {
 
   @Test
@@ -98,7 +99,6 @@ public class PermissionsTest extends PermissionServers {
     assertEquals(Optional.empty(), permissions.get(1).of("never"));
   }
 
-  @Category(Slow.class)
   @Test
   public void concurrentChangesOfOneNoteAreAllKept() throws Exception {
     make(0, "n", Permission.PUBLIC);
@@ -131,7 +131,6 @@ public class PermissionsTest extends PermissionServers {
     assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
   }
 
-  @Category(Slow.class)
   @Test
   public void permissionsThatWereNeverSetCannotBeChanged() throws Exception {
     own(0, "n");
@@ -146,7 +145,6 @@ public class PermissionsTest extends PermissionServers {
     TestNodes.await("the permissions are deleted", () -> permissions.get(2).of("n").isEmpty());
   }
 
-  @Category(Slow.class)
   @Test
   public void aServerWithoutMajorityDeniesListsAndChanges() throws Exception {
     make(0, "n", Permission.PUBLIC);
@@ -166,7 +164,6 @@ public class PermissionsTest extends PermissionServers {
     assertThrows(IOException.class, () -> permissions.get(0).change("n", p -> ANNS));
   }
 
-  @Category(Slow.class)
   @Test
   public void aServerWithoutMajorityDeniesAccessBeforeItsSessionEnds() throws Exception {
     make(1, "n", Permission.PUBLIC);

@@ -13,15 +13,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Runs the command on a directory with the Zeppelin of the class path. */
+@Category(Slow.class)
 public class DoctorCommandTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

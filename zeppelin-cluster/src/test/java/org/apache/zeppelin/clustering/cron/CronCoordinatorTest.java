@@ -48,6 +48,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft and scheduled notes. Each executes one run at a time. */
+@Category(Slow.class)
 public class CronCoordinatorTest {
 
   private static final String NOTE = "note";
@@ -295,7 +296,6 @@ public class CronCoordinatorTest {
     return LongStream.rangeClosed(1, last).boxed().collect(Collectors.toList());
   }
 
-  @Category(Slow.class)
   @Test
   public void eachFiringRunsOnceWhenAllServersFireTogether() throws Exception {
     ExecutorService clocks = Executors.newFixedThreadPool(nodes.size());
@@ -614,7 +614,6 @@ public class CronCoordinatorTest {
     assertEquals(noteIds, others);
   }
 
-  @Category(Slow.class)
   @Test
   public void aFiringRunsHoweverLongItWaitsAndLaterOnesAreRecordedAsSkipped() throws Exception {
     local(0).hold(LONG, 1);
@@ -633,7 +632,6 @@ public class CronCoordinatorTest {
   }
 
   /** No other server's scheduler has the firing, as after a restart. */
-  @Category(Slow.class)
   @Test
   public void aWaitingFiringOutlivesItsServerAlsoIfAUserHasRunAParagraph() throws Exception {
     local(0).hold(LONG, 1);
@@ -644,7 +642,6 @@ public class CronCoordinatorTest {
     assertEquals(upTo(1), runs);
   }
 
-  @Category(Slow.class)
   @Test
   public void aFiringThatALostServerHasTakenOutlivesAChangeOfItsSchedule() throws Exception {
     local(0).hold(LONG, 1);
@@ -663,7 +660,6 @@ public class CronCoordinatorTest {
     assertEquals(upTo(1), runs);
   }
 
-  @Category(Slow.class)
   @Test
   public void aWaitingFiringFollowsItsNoteToAnotherServer() throws Exception {
     local(0).hold(LONG, 1);
@@ -675,7 +671,6 @@ public class CronCoordinatorTest {
     assertEquals(upTo(1), runs);
   }
 
-  @Category(Slow.class)
   @Test
   public void aServerThatStopsLeavesItsWaitingFiringsToTheOthers() throws Exception {
     local(0).hold(LONG, 1);
@@ -688,7 +683,6 @@ public class CronCoordinatorTest {
     assertEquals(upTo(1), runs);
   }
 
-  @Category(Slow.class)
   @Test
   public void aFiringThatHasARecordedRunIsNotQueuedAgain() throws Exception {
     local(0).hold(NOTE, 1);
@@ -702,7 +696,6 @@ public class CronCoordinatorTest {
     assertEquals(List.of(2L), runs);
   }
 
-  @Category(Slow.class)
   @Test
   public void aWaitingFiringRunsAfterAChangeWhoseAnswerWasLost() throws Exception {
     local(0).hold(LONG, 1);

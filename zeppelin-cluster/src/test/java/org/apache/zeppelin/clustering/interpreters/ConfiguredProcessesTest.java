@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /**
  * Tests properties that {@code %conf} paragraphs set, and processes that some servers cannot reach.
  */
+@Category(Slow.class)
 public class ConfiguredProcessesTest extends ProcessServers {
 
   private static final PropertyDiff FIVE = new PropertyDiff(Map.of("size", "5"), Set.of("old"));

@@ -23,6 +23,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests what happens to interpreter processes when their server is drained. */
+@Category(Slow.class)
 public class DrainedProcessesTest extends ProcessServers {
 
   private void drain(int node, Drain drain) throws Exception {
@@ -114,7 +115,6 @@ public class DrainedProcessesTest extends ProcessServers {
         () -> nodes.get(0).cluster.giveAway(Drain.STAY, false) == 0);
   }
 
-  @Category(Slow.class)
   @Test
   public void processToRestartEndsAfterItsRunsAndStartsOnAnotherServer() throws Exception {
     RunningProcess process = find(0);
@@ -136,7 +136,6 @@ public class DrainedProcessesTest extends ProcessServers {
     assertNotEquals(nodes.get(0).id, next.manager());
   }
 
-  @Category(Slow.class)
   @Test
   public void aRestartWaitsForStreamingQueriesAndNamesThem() throws Exception {
     find(0);
@@ -181,7 +180,6 @@ public class DrainedProcessesTest extends ProcessServers {
     assertHasAnotherManager(process);
   }
 
-  @Category(Slow.class)
   @Test
   public void aStopWithoutADrainSparesAProcessOfAnotherMachine() throws Exception {
     RunningProcess process = processOfAnotherMachine();

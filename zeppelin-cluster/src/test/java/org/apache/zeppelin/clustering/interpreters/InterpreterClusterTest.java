@@ -31,6 +31,7 @@ import org.junit.experimental.categories.Category;
  * Tests the start, the use and the stop of interpreter processes. Several tests guard against
  * defects of Zeppelin's own cluster mode, which CONTRIBUTING.md lists.
  */
+@Category(Slow.class)
 public class InterpreterClusterTest extends ProcessServers {
 
   @Test
@@ -154,7 +155,6 @@ public class InterpreterClusterTest extends ProcessServers {
                     }));
   }
 
-  @Category(Slow.class)
   @Test
   public void withoutAMajorityTheErrorNamesTheMissingServers() {
     nodes.get(1).crash();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -22,8 +23,10 @@ import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Tests what administrators do with processes of other servers. */
+@Category(Slow.class)
 public class ProcessControlTest extends ProcessServers {
 
   private static final String REASON = "administrator ann has stopped the interpreter process";

@@ -17,6 +17,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests what happens to interpreter processes when their manager is lost. */
+@Category(Slow.class)
 public class ProcessSuccessionTest extends ProcessServers {
 
   @Test
@@ -45,7 +46,6 @@ public class ProcessSuccessionTest extends ProcessServers {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void callsSucceedAfterTheManagerIsLost() throws Exception {
     RunningProcess process = find(0);
@@ -80,7 +80,6 @@ public class ProcessSuccessionTest extends ProcessServers {
         () -> nodes.get(2).cluster.runs().started(process, "note", "paragraph", "ann"));
   }
 
-  @Category(Slow.class)
   @Test
   public void processOfALostManagerIsTakenOverWithoutARequest() throws Exception {
     find(0);
@@ -99,7 +98,6 @@ public class ProcessSuccessionTest extends ProcessServers {
     assertEquals(1, world.alive().size());
   }
 
-  @Category(Slow.class)
   @Test
   public void hungProcessIsReplacedAfterItHasEnded() throws Exception {
     RunningProcess process = find(0);
@@ -148,7 +146,6 @@ public class ProcessSuccessionTest extends ProcessServers {
     return process;
   }
 
-  @Category(Slow.class)
   @Test
   public void aSilentProcessSurvivesARestartByOneOfItsUsersAndTheDrainOfItsManager()
       throws Exception {
@@ -166,7 +163,6 @@ public class ProcessSuccessionTest extends ProcessServers {
   }
 
   /** As a pod, which returns with another address. */
-  @Category(Slow.class)
   @Test
   public void aServerThatReturnsWithoutItsProcessEndsTheWait() throws Exception {
     silenced("ann");
@@ -186,7 +182,6 @@ public class ProcessSuccessionTest extends ProcessServers {
                 .equals(Optional.of("the process has ended with its machine localhost")));
   }
 
-  @Category(Slow.class)
   @Test
   public void aRestartRightAfterTheLossOfTheManagerStopsTheProcess() throws Exception {
     find(0);

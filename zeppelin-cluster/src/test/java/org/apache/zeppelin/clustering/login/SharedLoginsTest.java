@@ -26,6 +26,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Shiro's sessions on three servers. */
+@Category(Slow.class)
 public class SharedLoginsTest extends LoginServers {
 
   @Test
@@ -186,7 +187,6 @@ public class SharedLoginsTest extends LoginServers {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void withoutAMajorityLoginsAreNotAccepted() {
     Serializable id = login(0, "ann");
@@ -205,7 +205,6 @@ public class SharedLoginsTest extends LoginServers {
         () -> logins.get(0).obtainTicket("bob", List.of(), Optional.empty()));
   }
 
-  @Category(Slow.class)
   @Test
   public void withoutAMajorityOnlyLoginsThatAServerHasAcceptedCanReadTheStatus() {
     Serializable ann = login(0, "ann");
@@ -230,7 +229,6 @@ public class SharedLoginsTest extends LoginServers {
   }
 
   /** Shiro has put the user into the session before the login is committed. */
-  @Category(Slow.class)
   @Test
   public void aLoginThatWasNotCommittedIsNotValid() {
     Serializable id = sessions(0).create(new SimpleSession());

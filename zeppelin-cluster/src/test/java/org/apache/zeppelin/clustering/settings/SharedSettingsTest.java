@@ -32,6 +32,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft that share interpreter settings. */
+@Category(Slow.class)
 public class SharedSettingsTest {
 
   private static final long WAIT_MILLIS = 4_000;
@@ -353,7 +354,6 @@ public class SharedSettingsTest {
     awaitEverywhere(Map.of(A, "z"));
   }
 
-  @Category(Slow.class)
   @Test
   public void changesFailWithoutAMajority() throws Exception {
     startAll();

@@ -56,6 +56,7 @@ import org.junit.rules.TemporaryFolder;
 import org.mockito.AdditionalAnswers;
 
 /** Three servers with real Raft, real calls and a directory for each. */
+@Category(Slow.class)
 public class OwnStorageTest {
 
   private static final String NOTE = "2AAAAAAAA";
@@ -350,7 +351,6 @@ public class OwnStorageTest {
     assertTrue(pointer().isSetPatch());
   }
 
-  @Category(Slow.class)
   @Test
   public void thePlainCopyHasThePatch() throws Exception {
     Path copy = folder.newFolder().toPath();
@@ -419,7 +419,6 @@ public class OwnStorageTest {
   }
 
   /** Releases let the leader fold while the next owner saves. */
-  @Category(Slow.class)
   @Test
   public void eachOwnerReadsTheLastSaveWhilePatchesAreFolded() throws Exception {
     Random random = new Random(1);
@@ -450,7 +449,6 @@ public class OwnStorageTest {
     assertFalse(message, message.contains(nodes.get(2).id));
   }
 
-  @Category(Slow.class)
   @Test
   public void aLargeNoteIsSentInParts() throws Exception {
     byte[] text = new byte[11 << 20];
@@ -462,7 +460,6 @@ public class OwnStorageTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void anEmptiedDiskRefillsAndALostServerLosesNothing() throws Exception {
     long claim = claim(0);
@@ -513,7 +510,6 @@ public class OwnStorageTest {
     assertEquals(many, 3, many.split("is full").length);
   }
 
-  @Category(Slow.class)
   @Test
   public void segmentsThatNoPointerNeedsAreDeletedOnAllServers() throws Exception {
     long claim = claim(0);

@@ -17,9 +17,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Tests that a server does not start with damaged or missing files. */
+@Category(Slow.class)
 public class DamagedStorageTest extends StorageServers {
 
   /** Length of the header of Ratis's log files. */

@@ -52,6 +52,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests which callers the Raft port accepts. */
+@Category(Slow.class)
 public class RaftTlsTest {
 
   private static final String HOST = "127.0.0.1";
@@ -351,7 +352,6 @@ public class RaftTlsTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void serversWithTheSecretFormAClusterAndRejectOtherCallers() throws Exception {
     try (ClusterTls tls = secret(SECRET);

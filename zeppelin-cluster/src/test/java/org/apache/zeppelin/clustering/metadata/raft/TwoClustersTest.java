@@ -35,6 +35,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Checks that the logs of two clusters with one name never mix, and that a survivor goes on. */
+@Category(Slow.class)
 public class TwoClustersTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -120,13 +121,11 @@ public class TwoClustersTest {
     assertTheSurvivorIsLeftAlone(false);
   }
 
-  @Category(Slow.class)
   @Test
   public void theDataOfAnEarlierReleaseAreForeignToANewCluster() throws Exception {
     assertTheSurvivorIsLeftAlone(true);
   }
 
-  @Category(Slow.class)
   @Test
   public void anExistingClusterGetsAnIdentityWhileAMemberIsDown() throws Exception {
     try (TestCluster cluster = cluster(3).startAll()) {
@@ -148,7 +147,6 @@ public class TwoClustersTest {
   }
 
   /** The leader sends its log four times a second, so it usually arrives before the election. */
-  @Category(Slow.class)
   @Test
   public void anEmptiedMemberThatFormsItsOwnClusterTakesNoLogOfTheFormerOne() throws Exception {
     try (TestCluster cluster = cluster(1).startAll()) {
@@ -169,7 +167,6 @@ public class TwoClustersTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void aClusterWithoutAnIdentityIsNotAddedToAnUpgradedOne() throws Exception {
     try (TestCluster ours = cluster(1).startAll();

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -25,8 +26,10 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Open notes move to another server when their server is drained or stops. */
+@Category(Slow.class)
 public class DrainedNotesTest extends NoteServers {
 
   private final List<Draining> drainings = new ArrayList<>();

@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPInputStream;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -51,9 +52,11 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Pushes to a bare repository, and reads it with the program git. */
+@Category(Slow.class)
 public class GitMirrorTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

@@ -73,6 +73,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests with real interpreter processes and with other processes of this host. */
+@Category(Slow.class)
 public class FormerProcessesTest {
 
   private static final String GROUP = "sample-shared_process";
@@ -192,7 +193,6 @@ public class FormerProcessesTest {
     assertFalse(former.answers(entry(HOST, port, 0)));
   }
 
-  @Category(Slow.class)
   @Test
   public void hungProcessIsKilled() throws Exception {
     int port = FreePorts.one();
@@ -202,7 +202,6 @@ public class FormerProcessesTest {
     assertEquals("ended by SIGKILL", 128 + 9, awaitEnd(process));
   }
 
-  @Category(Slow.class)
   @Test
   public void errorNamesAHungProcessWithUnknownPid() throws Exception {
     int port = FreePorts.one();
@@ -261,7 +260,6 @@ public class FormerProcessesTest {
     assertTrue(former.isThisHost("localhost"));
   }
 
-  @Category(Slow.class)
   @Test
   public void hungProcessCannotBeReconnected() throws Exception {
     int port = FreePorts.one();
