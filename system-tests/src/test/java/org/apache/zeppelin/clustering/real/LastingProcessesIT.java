@@ -37,6 +37,9 @@ public class LastingProcessesIT {
             "--set",
             "zeppelin.notebook.dir=" + old.resolve("notebook"));
     try (RealCluster plain = up(old, options, "--plain")) {
+      // Zeppelin answers before its recovery, which unloads a note whose run is still PENDING.
+      plain.await(
+          "the recovery", () -> plain.log(1), log -> log.contains("paragraph recovering thread"));
       String first = begin(plain, "first");
       String pid = Files.readString(file("first.pid"));
       plain.script("stop", "1");
