@@ -98,20 +98,7 @@ public class FirewallAndSystemdIT {
     cluster.script("kill", String.valueOf(home));
     writeUnits();
     machine("systemd", DISK + "/units");
-    machine("systemctl", "start", "network", "zeppelin");
-    cluster.awaitOnline(3);
-    cluster.run(home, "%sample set kept 42").success();
-    awaitProcessAtHome();
-
-    String crashed = unit("MainPID");
-    machine("systemctl", "kill", "--signal=KILL", "--kill-who=main", "zeppelin");
-    cluster.await("a new server", () -> unit("MainPID"), it -> !it.matches("0|" + crashed));
-    awaitProcessAtHome();
-
-    machine("systemctl", "stop", "zeppelin");
-    assertEquals("success", unit("Result"));
-    machine("systemctl", "start", "zeppelin");
-    awaitProcessAtHome();
+    Turns.inTurn(FirewallAndSystemdIT::startCrashAndRestart);
 
     String note = cluster.note(other, "last");
     String paragraph = cluster.paragraph(other, note, "%sample sleep 8000");
@@ -127,12 +114,29 @@ public class FirewallAndSystemdIT {
     cluster.run(other, "%sample pid").success();
   }
 
+  private static void startCrashAndRestart() throws IOException, InterruptedException {
+    machine("systemctl", "start", "network", "zeppelin");
+    cluster.awaitOnline(3);
+    cluster.run(home, "%sample set kept 42").success();
+    awaitProcessAtHome();
+
+    String crashed = unit("MainPID");
+    machine("systemctl", "kill", "--signal=KILL", "--kill-who=main", "zeppelin");
+    cluster.await("a new server", () -> unit("MainPID"), it -> !it.matches("0|" + crashed));
+    awaitProcessAtHome();
+
+    machine("systemctl", "stop", "zeppelin");
+    assertEquals("success", unit("Result"));
+    machine("systemctl", "start", "zeppelin");
+    awaitProcessAtHome();
+  }
+
   private static String status(String note, String paragraph)
       throws IOException, InterruptedException {
     return cluster.paragraphOf(other, note, paragraph).get("status").getAsString();
   }
 
-  private static void awaitProcessAtHome() throws Exception {
+  private static void awaitProcessAtHome() throws IOException, InterruptedException {
     cluster.awaitOnline(3);
     cluster.await(
         "the process at its server",

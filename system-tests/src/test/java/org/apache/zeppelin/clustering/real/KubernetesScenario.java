@@ -6,6 +6,7 @@ import static org.apache.zeppelin.clustering.real.ControlPlane.objects;
 import static org.apache.zeppelin.clustering.real.ControlPlane.text;
 import static org.apache.zeppelin.clustering.real.Kubelet.CORE;
 import static org.apache.zeppelin.clustering.real.Kubelet.NAMESPACE;
+import static org.apache.zeppelin.clustering.real.Turns.inTurn;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
@@ -104,20 +105,6 @@ final class KubernetesScenario {
     inTurn(this::removedServersReturn);
     inTurn(this::scalingByHandKeepsTheMajority);
     backupHasTheNotes();
-  }
-
-  private interface Step {
-    void run() throws IOException, InterruptedException;
-  }
-
-  /** Takes turns with the starts of servers in other tests, as {@link RealCluster} does. */
-  private void inTurn(Step step) throws IOException, InterruptedException {
-    String turns = System.getProperty("cluster.turns", dir + "/turns.lock");
-    Process lock = new ProcessBuilder("flock", turns, "sh", "-c", "echo && cat").start();
-    assertEquals('\n', lock.getInputStream().read());
-    step.run();
-    lock.getOutputStream().close();
-    lock.waitFor();
   }
 
   private void prepare() throws IOException, InterruptedException {
