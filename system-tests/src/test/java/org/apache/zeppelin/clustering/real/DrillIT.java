@@ -109,6 +109,12 @@ public class DrillIT {
     restore(export, last, "notebook");
     try (RealCluster plain = plain(last)) {
       team.logIn(plain, 1);
+      // Zeppelin 0.10 then reads its schedules, and unloads notes that are being sent.
+      team.ann().get(1, "/notebook");
+      plain.await(
+          "the schedules",
+          () -> plain.log(1),
+          log -> log.contains("Starting init cronjobs") == log.contains("Complete init cronjobs"));
       compare("It is exported to a plain Zeppelin", 1);
     }
   }
