@@ -45,6 +45,8 @@ public final class ParagraphSends {
           + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
 
   private static final String CANCELLED = "The run was cancelled before its process received it";
+  private static final String DROPPED =
+      "The paragraph was not run: it was cancelled in the queue of its interpreter process.";
   private static final String STILL_QUEUED =
       "The paragraph was cancelled in the queue of an interpreter process that may still run it."
           + " Restart the interpreter to prevent that, and check the paragraph's effects.";
@@ -106,7 +108,14 @@ public final class ParagraphSends {
     boolean first = !tracked.get().sent;
     tracked.get().sent = true;
     RemoteInterpreterResult answer = attempt(request, current.job().get(), first);
-    return hasNoResult(answer) && isCancelled() ? request.error(STILL_QUEUED) : answer;
+    // Zeppelin would show neither answer, and call it a success unless this server has cancelled
+    // the job. A cancel in a clone of the note hits it too, because the paragraphs share their id.
+    if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, ReceivedParagraphs.DROPPED)) {
+      return request.error(DROPPED);
+    }
+    return hasNoResult(answer) && (isCancelled() || request.status() == Job.Status.ABORT)
+        ? request.error(STILL_QUEUED)
+        : answer;
   }
 
   private RemoteInterpreterResult attempt(Request request, JobRecord job, boolean first)
@@ -212,9 +221,14 @@ public final class ParagraphSends {
   }
 
   private static boolean isUnknown(RemoteInterpreterResult answer) {
-    return InterpreterResult.Code.ERROR.name().equals(answer.getCode())
+    return says(answer, InterpreterResult.Code.ERROR, UNKNOWN_RUN);
+  }
+
+  private static boolean says(
+      RemoteInterpreterResult answer, InterpreterResult.Code code, String text) {
+    return code.name().equals(answer.getCode())
         && answer.getMsgSize() == 1
-        && UNKNOWN_RUN.equals(answer.getMsg().get(0).getData());
+        && text.equals(answer.getMsg().get(0).getData());
   }
 
   /** Sets a local property of a request, which shares its map with the paragraph. */
@@ -280,9 +294,13 @@ public final class ParagraphSends {
           context.getNoteGui());
     }
 
+    Job.Status status() throws TException {
+      return Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
+    }
+
     /** A process that does not have the job would cancel another one. */
     void cancelIfThere() throws TException {
-      Job.Status status = Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
+      Job.Status status = status();
       if (status.isPending() || status.isRunning()) {
         client.cancel(sessionId, className, context);
       }

@@ -355,6 +355,9 @@ public final class ParagraphJob {
     }
     if (record.isCancelled()) {
       JobQueue.setAborted(shown, true);
+      if (result == null && !stoppedByUser) {
+        return resultOfStop();
+      }
     }
     if (stoppedWhilePending
         && record.isSent()
@@ -458,8 +461,9 @@ public final class ParagraphJob {
     if (!ending.compareAndSet(false, true)) {
       return () -> {};
     }
-    if (status == Job.Status.ABORT && !begun.get() && !stoppedByUser) {
-      shown.setResult(error(record.isContinued() ? LOST + " with its process. " + DOUBT : DROPPED));
+    boolean waits = !begun.get() || (!returned && shown.getStatus().isPending());
+    if (status == Job.Status.ABORT && waits && !stoppedByUser) {
+      shown.setResult(resultOfStop());
     }
     if (isLost() && !record.isSent()) {
       // Pages must not show this refusal: the next owner executes the job.
@@ -476,6 +480,12 @@ public final class ParagraphJob {
       release();
       ended.countDown();
     };
+  }
+
+  /** For a job without an answer, which the stop of its interpreter aborts. */
+  private InterpreterResult resultOfStop() {
+    boolean mayHaveRun = record.isContinued() || record.isSent();
+    return error(mayHaveRun ? LOST + " with its process. " + DOUBT : DROPPED);
   }
 
   /** Returns true when the paragraph has its last status, and Zeppelin has saved and shown it. */

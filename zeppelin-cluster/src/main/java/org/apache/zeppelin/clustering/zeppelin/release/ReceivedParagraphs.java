@@ -66,6 +66,9 @@ public final class ReceivedParagraphs extends Application {
   /** The error that confirms such a refusal. Earlier releases just do not find the run. */
   public static final String TOO_LATE = "The run has not arrived, and will be refused";
 
+  /** The message of a job that was cancelled in the queue, and will never run. */
+  public static final String DROPPED = "The job was cancelled before it began";
+
   private static final int REMEMBERED_SENDERS = 10_000;
 
   /** Empty if there is none. */
@@ -112,8 +115,6 @@ public final class ReceivedParagraphs extends Application {
    */
   @SuppressWarnings({"rawtypes", "unchecked"}) // The interface is generic only in some releases.
   private static final class StaysAborted implements JobListener {
-    private static final String DROPPED = "The job was cancelled before it began";
-
     private boolean begun;
 
     @Override

@@ -517,11 +517,10 @@ public class FormerProcessesTest {
                 "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", Map.of());
         try {
           job.bind(1, sends.prepare(this));
-          return sends
-              .interpret(this, "session", Counting.class.getName(), "count", context)
-              .getMsg()
-              .get(0)
-              .getData();
+          RemoteInterpreterResult answer =
+              sends.interpret(this, "session", Counting.class.getName(), "count", context);
+          assertNotEquals("Zeppelin would show nothing", "KEEP_PREVIOUS_RESULT", answer.getCode());
+          return answer.getMsg().get(0).getData();
         } catch (TTransportException e) {
           assertTrue(e.toString(), attempt < Math.max(2, next.length));
         }
@@ -603,7 +602,11 @@ public class FormerProcessesTest {
       Unreliable client = new Unreliable(second);
       Unreliable user = new Unreliable(third);
       int runs = 0;
-      for (boolean ids : List.of(true, false)) {
+      List<Boolean> both = List.of(true, false);
+      for (List<Boolean> each : Lists.cartesianProduct(List.of(both, both))) {
+        boolean ids = each.get(0);
+        // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
+        boolean ownCancel = each.get(1);
         ParagraphSends sends =
             new ParagraphSends(current, to -> ids && former.refusesRepeats(to), () -> {});
         ahead.send_interpret("session", type, "wait", context("ahead"));
@@ -612,9 +615,9 @@ public class FormerProcessesTest {
         FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
         new Thread(answer).start();
         Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
-        when(client.paragraph.isAborted()).thenReturn(true);
+        when(client.paragraph.isAborted()).thenReturn(ownCancel);
         user.cancel("session", type, context("p"));
-        assertEquals(answer.get(), !ids, answer.get().contains("may still run"));
+        assertTrue(answer.get(), answer.get().contains(ids ? "was not run" : "may still run"));
 
         when(client.paragraph.isAborted()).thenReturn(false);
         process.getOutputStream().write('\n');

@@ -255,6 +255,28 @@ public class JobsTest {
         hung.returned(new InterpreterResult(InterpreterResult.Code.ERROR)).code());
   }
 
+  @Test
+  public void aStopOfTheInterpreterExplainsItselfWhereverTheJobWaits() throws Throwable {
+    Paragraph shown = note.getParagraph("p");
+    for (String place : List.of("queue", "thread", "thread returns", "process")) {
+      start("ann", "p", "code", null);
+      ParagraphJob job = jobs.of(queue.remove()).orElseThrow();
+      if (!place.equals("queue")) {
+        jobs.begin(shown);
+      }
+      boolean sent = place.equals("process") && job.record().send();
+      jobs.aborts(shown);
+      if (place.equals("thread returns")) {
+        shown.setResult(jobs.returned(job.run()));
+      }
+      jobs.completes(shown, Job.Status.ABORT).run();
+
+      String result = place + ": " + shown.getReturn();
+      assertTrue(result, result.contains(sent ? "may have run" : "was not run"));
+    }
+    assertEquals(List.of(), executed);
+  }
+
   /** Returns a job that a user has cancelled on its way to the process. */
   private ParagraphJob cancelledOnItsWay() {
     start("ann", "p", "code", null);
