@@ -47,6 +47,9 @@ public final class ParagraphSends {
   private static final String CANCELLED = "The run was cancelled before its process received it";
   private static final String DROPPED =
       "The paragraph was not run: it was cancelled in the queue of its interpreter process.";
+  private static final String NO_RESULT =
+      "The interpreter process has answered without a result. The paragraph may have run, or may"
+          + " still run: check its effects.";
   private static final String STILL_QUEUED =
       "The paragraph was cancelled in the queue of an interpreter process that may still run it."
           + " Restart the interpreter to prevent that, and check the paragraph's effects.";
@@ -113,9 +116,7 @@ public final class ParagraphSends {
     if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, ReceivedParagraphs.DROPPED)) {
       return request.error(DROPPED);
     }
-    return hasNoResult(answer) && (isCancelled() || request.status() == Job.Status.ABORT)
-        ? request.error(STILL_QUEUED)
-        : answer;
+    return hasNoResult(answer) ? request.error(isCancelled() ? STILL_QUEUED : NO_RESULT) : answer;
   }
 
   private RemoteInterpreterResult attempt(Request request, JobRecord job, boolean first)
@@ -294,13 +295,9 @@ public final class ParagraphSends {
           context.getNoteGui());
     }
 
-    Job.Status status() throws TException {
-      return Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
-    }
-
     /** A process that does not have the job would cancel another one. */
     void cancelIfThere() throws TException {
-      Job.Status status = status();
+      Job.Status status = Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
       if (status.isPending() || status.isRunning()) {
         client.cancel(sessionId, className, context);
       }

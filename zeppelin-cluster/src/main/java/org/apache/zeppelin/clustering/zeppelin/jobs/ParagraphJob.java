@@ -349,7 +349,9 @@ public final class ParagraphJob {
 
   /** Call this after the last attempt. Returns the result that the paragraph gets. */
   InterpreterResult returned(InterpreterResult result) {
-    returned = true;
+    synchronized (this) {
+      returned = true;
+    }
     if (isReplaced()) {
       return shown.getReturn();
     }
@@ -461,9 +463,8 @@ public final class ParagraphJob {
     if (!ending.compareAndSet(false, true)) {
       return () -> {};
     }
-    boolean waits = !begun.get() || (!returned && shown.getStatus().isPending());
-    if (status == Job.Status.ABORT && waits && !stoppedByUser) {
-      shown.setResult(resultOfStop());
+    if (status == Job.Status.ABORT && !stoppedByUser) {
+      explainStopIfWaiting();
     }
     if (isLost() && !record.isSent()) {
       // Pages must not show this refusal: the next owner executes the job.
@@ -482,10 +483,19 @@ public final class ParagraphJob {
     };
   }
 
+  /** The lock keeps it from replacing an answer that arrives meanwhile. */
+  private synchronized void explainStopIfWaiting() {
+    // The status RUNNING can be that of a clone's paragraph, which has the same id.
+    boolean unsent = record.kind() != JobRecord.Kind.CONF && !record.isSent();
+    if (!returned && (!begun.get() || unsent || shown.getStatus().isPending())) {
+      shown.setResult(resultOfStop());
+    }
+  }
+
   /** For a job without an answer, which the stop of its interpreter aborts. */
   private InterpreterResult resultOfStop() {
     boolean mayHaveRun = record.isContinued() || record.isSent();
-    return error(mayHaveRun ? LOST + " with its process. " + DOUBT : DROPPED);
+    return error(mayHaveRun ? LOST + ": its interpreter was stopped. " + DOUBT : DROPPED);
   }
 
   /** Returns true when the paragraph has its last status, and Zeppelin has saved and shown it. */

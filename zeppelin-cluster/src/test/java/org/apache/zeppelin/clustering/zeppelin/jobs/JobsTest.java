@@ -258,11 +258,14 @@ public class JobsTest {
   @Test
   public void aStopOfTheInterpreterExplainsItselfWhereverTheJobWaits() throws Throwable {
     Paragraph shown = note.getParagraph("p");
-    for (String place : List.of("queue", "thread", "thread returns", "process")) {
+    for (String place : List.of("queue", "thread", "beside a clone", "thread returns", "process")) {
       start("ann", "p", "code", null);
       ParagraphJob job = jobs.of(queue.remove()).orElseThrow();
       if (!place.equals("queue")) {
         jobs.begin(shown);
+      }
+      if (place.equals("beside a clone")) {
+        shown.setStatus(Job.Status.RUNNING);
       }
       boolean sent = place.equals("process") && job.record().send();
       jobs.aborts(shown);
