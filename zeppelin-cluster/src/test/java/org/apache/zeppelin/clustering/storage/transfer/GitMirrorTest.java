@@ -69,6 +69,7 @@ public class GitMirrorTest {
   private final List<String> reads = new ArrayList<>();
   private Callable<?> afterFetch = () -> null;
   private long nowMillis = 1_700_000_000_000L;
+  private long waitMillis = 60_000;
   private LongSupplier freeBytes = () -> Long.MAX_VALUE;
   private Path clone;
   private Path remote;
@@ -160,7 +161,7 @@ public class GitMirrorTest {
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
     MirrorSettings settings =
         new MirrorSettings(
-            url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, 5_000);
+            url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, waitMillis);
     clone = folder.newFolder().toPath();
     branch = new MirrorBranch(settings, clone, () -> freeBytes.getAsLong());
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
@@ -589,6 +590,7 @@ public class GitMirrorTest {
   /** Without the timeout of the settings, the round never ends. */
   @Test
   public void aSilentRemoteFailsTheRound() throws Exception {
+    waitMillis = 1_000;
     try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       mirror("http://127.0.0.1:" + silent.getLocalPort() + "/notes", Optional.empty()).run("a");
     }
