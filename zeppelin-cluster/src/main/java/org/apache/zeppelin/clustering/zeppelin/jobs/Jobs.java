@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobList;
@@ -410,6 +411,11 @@ public final class Jobs {
       // The caller can hold the lock of a paragraph or of an interpreter group.
       DaemonThreads.start("cluster-next-job", () -> advance(list));
     }
+  }
+
+  /** Includes the jobs of notes that this server has lost, until their calls return. */
+  Stream<ParagraphJob> all() {
+    return byRecord.values().stream();
   }
 
   boolean isLatest(ParagraphJob job) {

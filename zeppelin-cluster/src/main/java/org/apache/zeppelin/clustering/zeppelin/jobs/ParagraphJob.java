@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.JobQueue;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -403,6 +404,28 @@ public final class ParagraphJob {
     if (list.withdraw(record)) {
       withdrawn = true;
       ends(Job.Status.ABORT).run();
+    }
+    if (record.isContinued() && !record.isSent()) {
+      // If the note has returned to this server, the former call for the job can still occupy
+      // Zeppelin's scheduler. This job would get its turn to cancel only after the end of the code.
+      jobs.all().filter(this::continues).forEach(ParagraphJob::cancelFormerCall);
+    }
+  }
+
+  /** True if the other job has sent this one, from an obsolete copy of the note. */
+  private boolean continues(ParagraphJob other) {
+    return !other.list.equals(list)
+        && other.note.getId().equals(note.getId())
+        && other.record.paragraphId().equals(record.paragraphId())
+        && other.record.idInProcess().equals(record.idInProcess())
+        && other.record.isSent();
+  }
+
+  /** Does not block, because the cancel is not saved yet and the process can hang. */
+  private void cancelFormerCall() {
+    if (!record.isCancelled()) {
+      list.cancel(record);
+      DaemonThreads.start("cluster-job-cancel", this::cancel);
     }
   }
 
