@@ -221,11 +221,21 @@ final class NotebookHooks {
   static final class Abort {
     private Abort() {}
 
-    /** The skipped method returns false, so Zeppelin does not mark the paragraph as aborted. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && cluster.runs().aborts(paragraph);
+    }
+
+    /** Zeppelin stores the result as the paragraph's mark, which a skipped call must not change. */
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.This Paragraph paragraph,
+        @Advice.Enter boolean skipped,
+        @Advice.Return(readOnly = false) boolean aborted) {
+      if (skipped) {
+        aborted = paragraph.isAborted();
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.notebook.Note;
@@ -109,6 +110,16 @@ final class MemberJobs implements JobServer {
             .or(
                 () ->
                     Optional.of("the process of interpreter group " + job.group() + " has ended"));
+  }
+
+  @Override
+  public void cancel(JobRecord job, JobCancel cancel) throws IOException {
+    member
+        .get()
+        .processes()
+        .findExisting(job.group())
+        .filter(found -> job.isFor(found.epoch()))
+        .ifPresent(found -> member.get().processCalls().cancel(found, cancel));
   }
 
   @Override

@@ -426,7 +426,11 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean noteRemoved(
       InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
-    return member.get().cleanup().removed(interpreters, note, user);
+    boolean first = member.get().cleanup().removed(interpreters, note, user);
+    if (first) {
+      jobs.removed(note);
+    }
+    return first;
   }
 
   @Override

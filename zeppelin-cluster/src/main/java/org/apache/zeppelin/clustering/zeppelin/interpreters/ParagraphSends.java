@@ -58,7 +58,7 @@ public final class ParagraphSends {
   private static final int REMEMBERED_PROCESSES = 10_000;
 
   /** The local property with which Zeppelin asks a process for a job that it has already. */
-  private static final String RECOVER = "isRecover";
+  static final String RECOVER = "isRecover";
 
   /** Prepares a process for ids. */
   public interface Preparation {
@@ -112,7 +112,7 @@ public final class ParagraphSends {
     tracked.get().sent = true;
     RemoteInterpreterResult answer = attempt(request, current.job().get(), first);
     // Zeppelin would show neither answer, and call it a success unless this server has cancelled
-    // the job. A cancel in a clone of the note hits it too, because the paragraphs share their id.
+    // the job. A cancel by the id of the paragraph can also come from a clone of the note.
     if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, ReceivedParagraphs.DROPPED)) {
       return request.error(DROPPED);
     }
@@ -137,7 +137,8 @@ public final class ParagraphSends {
           "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
           context.getParagraphId(),
           context.getNoteId());
-    } else if (!job.send()) {
+    } else if (!job.send()
+        && !new JobCancel(id, request.sessionId, request.className).send(request.client)) {
       request.cancelIfThere();
     }
     RemoteInterpreterResult answer = request.result(id);
@@ -266,6 +267,9 @@ public final class ParagraphSends {
       try {
         return finalAnswer(call(code, run), id);
       } catch (InterpreterRPCException e) {
+        if (String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.DROPPED)) {
+          return error(DROPPED);
+        }
         if (!String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.REPEATED)) {
           throw e;
         }

@@ -181,6 +181,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     return links.call(process, client -> former.askReceived(client, mark, paragraphId));
   }
 
+  /** Cancels a job on a connection of its own. */
+  public void cancel(RunningProcess process, JobCancel cancel) {
+    links.call(process, cancel::send);
+  }
+
   /** Prepares a process for the ids of jobs. Returns false if it cannot load the module's jar. */
   public boolean refusesRepeats(RemoteInterpreterService.Client client) throws TException {
     return former.refusesRepeats(client);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.ParagraphJobListener;
@@ -47,6 +48,9 @@ public interface JobServer {
 
   /** Why the process of a continued job is gone; empty if it lives, or is silent. Blocks. */
   Optional<String> lossOfProcess(JobRecord job) throws IOException;
+
+  /** Cancels a continued job if its process lives. Blocks, and starts no process. */
+  void cancel(JobRecord job, JobCancel cancel) throws IOException;
 
   boolean isSilent(String group);
 

@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobList;
@@ -413,11 +412,6 @@ public final class Jobs {
     }
   }
 
-  /** Includes the jobs of notes that this server has lost, until their calls return. */
-  Stream<ParagraphJob> all() {
-    return byRecord.values().stream();
-  }
-
   boolean isLatest(ParagraphJob job) {
     return job.record().equals(latest.get(job.shown()));
   }
@@ -501,6 +495,14 @@ public final class Jobs {
       LOGGER.warn("Cancel not saved paragraph={}: {}", paragraph.getId(), e.toString());
     }
     advance(list);
+  }
+
+  /** Stops the code that former owners have sent for a note that a user has removed. */
+  public void removed(Note note) {
+    StoredJobs.of(note).map(JobList::all).orElse(List.of()).stream()
+        .map(byRecord::get)
+        .filter(Objects::nonNull)
+        .forEach(ParagraphJob::cancelIfContinued);
   }
 
   /** Called before Zeppelin aborts a paragraph. Returns true if it must not. */

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.clustering.zeppelin.release.JobQueue;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -74,6 +76,9 @@ public final class ParagraphJob {
 
   /** The interpreter of a job that has to wait for another one; otherwise null. */
   private volatile Interpreter awaited;
+
+  /** Null before the start, and if the code names no interpreter. */
+  private volatile String className;
 
   private volatile StartedParagraph started;
   private volatile boolean wasRunning;
@@ -143,6 +148,7 @@ public final class ParagraphJob {
     wasRunning = record.isContinued() && list.isShown(record) && shown.isRunning();
     Optional.ofNullable(server.listener()).ifPresent(shown::setListener);
     Optional<Interpreter> interpreter = interpreter();
+    className = interpreter.map(Interpreter::getClassName).orElse(null);
     try {
       if (list.isShown(record)) {
         interpreter.ifPresent(this::showPending);
@@ -405,28 +411,27 @@ public final class ParagraphJob {
       withdrawn = true;
       ends(Job.Status.ABORT).run();
     }
-    if (record.isContinued() && !record.isSent()) {
-      // If the note has returned to this server, the former call for the job can still occupy
-      // Zeppelin's scheduler. This job would get its turn to cancel only after the end of the code.
-      jobs.all().filter(this::continues).forEach(ParagraphJob::cancelFormerCall);
-    }
+    cancelIfContinued();
   }
 
-  /** True if the other job has sent this one, from an obsolete copy of the note. */
-  private boolean continues(ParagraphJob other) {
-    return !other.list.equals(list)
-        && other.note.getId().equals(note.getId())
-        && other.record.paragraphId().equals(record.paragraphId())
-        && other.record.idInProcess().equals(record.idInProcess())
-        && other.record.isSent();
-  }
-
-  /** Does not block, because the cancel is not saved yet and the process can hang. */
-  private void cancelFormerCall() {
-    if (!record.isCancelled()) {
-      list.cancel(record);
-      DaemonThreads.start("cluster-job-cancel", this::cancel);
+  /**
+   * A continued job cannot wait for its turn in Zeppelin's scheduler: the call ahead of it may wait
+   * for this job's code. Does not block, because the cancel is not saved yet and a process can
+   * hang.
+   */
+  void cancelIfContinued() {
+    if (!record.isContinued() || record.isSent() || className == null) {
+      return;
     }
+    DaemonThreads.start(
+        "cluster-job-cancel",
+        () -> {
+          try {
+            server.cancel(record, new JobCancel(record.idInProcess(), record.session(), className));
+          } catch (IOException | RuntimeException e) {
+            LOGGER.warn("Job not cancelled paragraph={} note={}", shown.getId(), note.getId(), e);
+          }
+        });
   }
 
   /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
@@ -441,6 +446,12 @@ public final class ParagraphJob {
   /** Called before Zeppelin aborts the paragraph. Returns true if it must not. */
   boolean aborts() {
     if (list.cancel(record)) {
+      if (!ending.get() && cancelsById()) {
+        if (!ending.get()) {
+          JobQueue.setAborted(shown, true);
+        }
+        return true;
+      }
       if (stoppedWhilePending) {
         awaitArrival();
       }
@@ -452,6 +463,23 @@ public final class ParagraphJob {
     }
     // In its turn, the job asks the process whether there is something to cancel.
     return record.isContinued();
+  }
+
+  /** Calls the process only if Zeppelin's own cancel would. */
+  private boolean cancelsById() {
+    Interpreter target = shown.getInterpreter();
+    if (!(target instanceof RemoteInterpreter) || !((RemoteInterpreter) target).isOpened()) {
+      return false;
+    }
+    RemoteInterpreter remote = (RemoteInterpreter) target;
+    JobCancel cancel =
+        new JobCancel(record.idInProcess(), remote.getSessionId(), remote.getClassName());
+    try {
+      return Boolean.TRUE.equals(
+          remote.getOrCreateInterpreterProcess().callRemoteFunction(cancel::send));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   /** A cancel has its own connection. If it overtook the job, it would stop another one instead. */

@@ -26,6 +26,7 @@ final class ProcessServer {
   static final String RECEIVED = "ask a process whether it has received a paragraph";
   static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
   static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");
+  static final NamedMember JOB_INTERPRETER = NamedMember.field(RECEIVED, JOB, "interpreter");
 
   private static final String REMOTE = "org.apache.zeppelin.interpreter.remote.";
   private static final String HANG_UP = "end the calls of a process to its lost manager";

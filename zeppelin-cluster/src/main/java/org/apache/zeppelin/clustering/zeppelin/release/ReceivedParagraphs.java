@@ -19,8 +19,11 @@ import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.helium.ApplicationException;
+import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterServer.InterpretJob;
 import org.apache.zeppelin.resource.ResourceSet;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.JobListener;
@@ -68,6 +71,12 @@ public final class ReceivedParagraphs extends Application {
 
   /** The message of a job that was cancelled in the queue, and will never run. */
   public static final String DROPPED = "The job was cancelled before it began";
+
+  /**
+   * Before the id in a request for a result: cancel this run, also if it has yet to arrive. The
+   * answer is a success. Earlier releases just do not find the run.
+   */
+  public static final String CANCEL = "cancel of ";
 
   private static final int REMEMBERED_SENDERS = 10_000;
 
@@ -117,6 +126,28 @@ public final class ReceivedParagraphs extends Application {
   private static final class StaysAborted implements JobListener {
     private boolean begun;
 
+    /** A second cancel beside the first could end the savepoint that Flink writes for it. */
+    private Thread cancelling;
+
+    synchronized void cancel(Job job) {
+      if (!begun) {
+        job.setStatus(Job.Status.ABORT);
+      } else if (job.isRunning() && (cancelling == null || !cancelling.isAlive())) {
+        // As in Zeppelin, the caller does not wait for the interpreter.
+        cancelling = new Thread(() -> interrupt(job), "cluster-job-cancel");
+        cancelling.start();
+      }
+    }
+
+    private static void interrupt(Job job) {
+      try {
+        ((Interpreter) ProcessServer.JOB_INTERPRETER.read(job))
+            .cancel((InterpreterContext) ProcessServer.JOB_CONTEXT.read(job));
+      } catch (InterpreterException e) {
+        throw new IllegalStateException("Paragraph " + job.getId() + " was not cancelled", e);
+      }
+    }
+
     @Override
     public void onProgressUpdate(Job job, int progress) {
       // Servers ask for the progress.
@@ -153,6 +184,9 @@ public final class ReceivedParagraphs extends Application {
 
     private final Map<String, WeakReference<Object>> byRun = new HashMap<>();
 
+    /** Runs whose cancel has found no job. It has its own connection, and can overtake them. */
+    private final Set<String> cancelled = new HashSet<>();
+
     /** Personal copies and clones share the id of a paragraph, but each needs its last result. */
     private final Map<Object, Map<String, Object>> kept = new HashMap<>();
 
@@ -173,6 +207,8 @@ public final class ReceivedParagraphs extends Application {
           throw new IllegalStateException(TOO_LATE);
         }
         return byRun.containsKey(run) ? byRun.get(run).get() : null;
+      } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(CANCEL)) {
+        return cancel(((String) arguments[0]).substring(CANCEL.length()));
       } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
         return byRun.get(arguments[0]).get();
       }
@@ -183,12 +219,29 @@ public final class ReceivedParagraphs extends Application {
       }
     }
 
+    /** Returns a finished job, whose result Zeppelin sends as the answer. */
+    private Object cancel(String run) {
+      Job<?> job = byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
+      if (job == null) {
+        cancelled.add(run);
+      } else {
+        ((StaysAborted) job.getListener()).cancel(job);
+      }
+      InterpretJob done = new InterpretJob(run, CANCEL + run, null, null, "", null);
+      done.setResult(new InterpreterResult(InterpreterResult.Code.SUCCESS));
+      done.setStatus(Job.Status.FINISHED);
+      return done;
+    }
+
     private void receive(Object job) {
       InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
       String mark = context.getLocalProperties().remove(PROPERTY);
       String run = context.getLocalProperties().remove(RUN_ID);
       if (run != null && !accept(run)) {
         throw new IllegalStateException(REPEATED);
+      }
+      if (cancelled.remove(run)) {
+        throw new IllegalStateException(DROPPED);
       }
       if (mark != null) {
         recordMark(mark, job);

@@ -82,6 +82,7 @@ public final class Releases {
             ProcessServer.PARTS,
             ProcessServer.JOBS,
             ProcessServer.JOB_CONTEXT,
+            ProcessServer.JOB_INTERPRETER,
             ProcessServer.CALLS,
             ProcessServer.IDLE,
             ProcessServer.CONNECTIONS,

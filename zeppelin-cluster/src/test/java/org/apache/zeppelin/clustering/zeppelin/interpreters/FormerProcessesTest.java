@@ -629,6 +629,48 @@ public class FormerProcessesTest {
     }
   }
 
+  @Test
+  public void aCancelByIdHitsOnlyItsJobWhereverThatIs() throws Exception {
+    int port = FreePorts.one();
+    Process process = interpreter(port);
+    CurrentParagraph current = new CurrentParagraph(noteId -> null);
+    ParagraphSends sends = new ParagraphSends(current, former::refusesRepeats, () -> {});
+    try (TSocket first = new TSocket(HOST, port);
+        TSocket second = new TSocket(HOST, port);
+        TSocket third = new TSocket(HOST, port)) {
+      Unreliable ahead = new Unreliable(first);
+      Unreliable client = new Unreliable(second);
+      Unreliable user = new Unreliable(third);
+      assertFalse("the process has not loaded the module", cancel(user, 1));
+      assertEquals("1 {}", client.run(current, sends));
+
+      assertTrue("before the arrival", cancel(user, 2));
+      assertTrue(client.run(current, sends).contains("was not run"));
+
+      // Jobs 3, 4 and 5 wait in turn. The cancels are for an ended, a later and the waiting job.
+      for (int cancelled : List.of(1, 9, 5)) {
+        ahead.send_interpret("session", Counting.class.getName(), "wait", context("ahead"));
+        Await.until(
+            "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
+        FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
+        new Thread(answer).start();
+        Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
+        assertTrue(cancel(user, cancelled));
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+        ahead.recv_interpret();
+        assertEquals(answer.get(), cancelled == 5, answer.get().contains("was not run"));
+      }
+      assertEquals("all but jobs 2 and 5 have run", "7 {}", client.run(current, sends));
+    }
+  }
+
+  private static boolean cancel(Unreliable user, int number) throws TException {
+    JobRecord job = job(number);
+    job.bind(1, true);
+    return new JobCancel(job.idInProcess(), "session", Counting.class.getName()).send(user);
+  }
+
   private static RemoteInterpreterContext context(String paragraphId) {
     return new RemoteInterpreterContext(
         "note", "note", paragraphId, "", "", "", "{}", "{}", "{}", "{}", Map.of());

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.thrift.TException;
+import org.apache.thrift.protocol.TBinaryProtocol;
+import org.apache.thrift.transport.TSocket;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+import org.junit.AfterClass;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Several owners send jobs to one session, which executes one at a time. */
+public class CancelledJobsIT {
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static RealCluster cluster;
+
+  @BeforeClass
+  public static void start() throws Exception {
+    cluster = RealCluster.up(FOLDER.newFolder("cluster").toPath(), 3);
+    cluster.awaitOnline(3);
+    // Server 2 is the only heir of server 1.
+    cluster.script("drain", "3");
+  }
+
+  @AfterClass
+  public static void stop() throws Exception {
+    cluster.close();
+  }
+
+  @Test
+  public void aCancelStopsItsOwnCodeAndNotTheWaitingCopy() throws Exception {
+    Pair pair = new Pair("copied");
+    pair.cancel();
+    pair.awaitCopy();
+    pair.awaitStatus(pair.endless, "ABORT");
+  }
+
+  @Test
+  public void aJobStopsAlthoughItsNextOwnerWaitsBehindIt() throws Exception {
+    Pair cancelled = new Pair("cancelled");
+    Pair removed = new Pair("removed");
+    cluster.script("pause", "1");
+    try {
+      for (Pair pair : List.of(cancelled, removed)) {
+        String line = "Continue job paragraph=" + pair.id + " note=" + pair.endless;
+        cluster.await(line, () -> cluster.log(2), log -> log.contains(line));
+      }
+    } finally {
+      cluster.script("resume", "1");
+    }
+    cluster.await(
+        "a new session of server 1",
+        () -> cluster.log(1),
+        log -> log.indexOf("Session opened") < log.lastIndexOf("Session opened"));
+
+    cancelled.cancel();
+    cancelled.awaitCopy();
+    cancelled.awaitStatus(cancelled.endless, "ABORT");
+    cluster.delete(2, "/notebook/" + removed.endless);
+    removed.awaitCopy();
+  }
+
+  /** An endless paragraph of server 1, and behind it one of server 2 with the same id. */
+  private static final class Pair {
+    private final Path effects = FOLDER.newFile().toPath();
+    private final String endless;
+    private final String copy;
+    private final String id;
+
+    Pair(String name) throws Exception {
+      cluster.sampleSetting(name, Map.of("sample.concurrency", "1"));
+      String append = "%" + name + " append " + effects;
+      endless = cluster.note(1, name, append + " endless\nsleep 600000");
+      id = cluster.paragraphIds(1, endless).get(0);
+      JsonElement exported =
+          JsonParser.parseString(cluster.get(1, "/notebook/export/" + endless).getAsString());
+      copy = cluster.post(2, "/notebook/import?notePath=copy-" + name, exported).getAsString();
+      cluster.put(2, "/notebook/" + copy + "/paragraph/" + id, Map.of("text", append + " copy"));
+
+      cluster.start(1, endless, id);
+      awaitStatus(endless, "RUNNING");
+      cluster.await("the code", () -> Files.readAllLines(effects), all -> !all.isEmpty());
+      cluster.start(2, copy, id);
+      cluster.await("the copy in the process", () -> statusInProcess(name), "PENDING"::equals);
+    }
+
+    /** The process answers for the last job with the id. */
+    private String statusInProcess(String setting) throws IOException, InterruptedException {
+      JsonObject process = cluster.process(2, setting);
+      try (TSocket socket =
+          new TSocket(process.get("host").getAsString(), process.get("port").getAsInt())) {
+        socket.open();
+        return new Client(new TBinaryProtocol(socket)).getStatus("shared_session", id);
+      } catch (TException e) {
+        throw new IOException(e);
+      }
+    }
+
+    void cancel() throws Exception {
+      cluster.delete(2, "/notebook/job/" + endless + "/" + id);
+    }
+
+    void awaitCopy() throws Exception {
+      awaitStatus(copy, "FINISHED");
+      assertEquals(List.of("endless", "copy"), Files.readAllLines(effects));
+    }
+
+    void awaitStatus(String note, String status) throws Exception {
+      cluster.await(
+          status + " in note " + note,
+          () -> cluster.paragraphOf(2, note, id),
+          paragraph -> paragraph.get("status").getAsString().equals(status));
+    }
+  }
+}

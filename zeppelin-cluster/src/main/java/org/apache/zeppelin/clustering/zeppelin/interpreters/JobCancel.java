@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.util.Map;
+import java.util.Optional;
+import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+
+/**
+ * The call that cancels one job in its process. Zeppelin's own call names only the paragraph, whose
+ * id the clones of a note share.
+ */
+@TouchesZeppelin("cancel one job in its process")
+public final class JobCancel {
+  private final Optional<String> id;
+  private final String sessionId;
+  private final String className;
+
+  /** The process needs the session and the class of any interpreter that it has. */
+  public JobCancel(Optional<String> id, String sessionId, String className) {
+    this.id = id;
+    this.sessionId = sessionId;
+    this.className = className;
+  }
+
+  /** Returns false, and has no effect, if the process lacks the jar of 0.2.0 or later. */
+  public boolean send(Client client) throws TException {
+    if (id.isEmpty()) {
+      return false;
+    }
+    String request = ReceivedParagraphs.CANCEL + id.get();
+    Map<String, String> recover = Map.of(ParagraphSends.RECOVER, "true");
+    client.send_interpret(
+        sessionId,
+        className,
+        "",
+        new RemoteInterpreterContext("", "", request, "", "", "", "{}", "{}", "{}", "{}", recover));
+    return InterpreterResult.Code.SUCCESS.name().equals(client.recv_interpret().getCode());
+  }
+}
