@@ -20,6 +20,13 @@ require_linux() {
     fail "the servers need Linux, but this is $(uname -s): use a virtual machine or a container"
 }
 
+# require_java JAVA REMEDY: fails if this Java is too old for the module.
+require_java() {
+  local old='version "(1\.[0-9]|9|10)[."]'
+  [[ ! $("$1" -version 2>&1 </dev/null) =~ $old ]] ||
+    fail "the module needs Java 11 or newer, but $1 is Java ${BASH_REMATCH[1]#1.}: $2"
+}
+
 # Sets module to the jar in the unpacked archive, or else to the build of this repository. Sets it to
 # an empty text if there is neither.
 find_module() {

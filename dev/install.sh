@@ -71,12 +71,13 @@ ask_module() {
   # Zeppelin reads this file at each start, and it can select another Java.
   java_home=$(
     set +eu
-    export ZEPPELIN_HOME=$home
-    [[ ! -r $home/conf/zeppelin-env.sh ]] || . "$home/conf/zeppelin-env.sh" >/dev/null 2>&1 </dev/null
+    export ZEPPELIN_HOME=$home ZEPPELIN_CONF_DIR=$conf
+    [[ ! -r $conf/zeppelin-env.sh ]] || . "$conf/zeppelin-env.sh" >/dev/null 2>&1 </dev/null
     printf '%s' "${JAVA_HOME:-}"
   )
   [[ -z $java_home ]] || java=$java_home/bin/java
   command -v "$java" >/dev/null || return 0
+  require_java "$java" "set JAVA_HOME in $conf/zeppelin-env.sh"
   # The message below is compared in English.
   said=$("$java" -Duser.language=en -jar "$jar" verify "$home" 2>&1 </dev/null) && return 0
   [[ $said != *'no main manifest attribute'* ]] || return 0
@@ -298,15 +299,19 @@ finish() {
   exit "$status"
 }
 
-# Only the owner of the conf folder may read the options file. This is the user that runs Zeppelin.
+# Only the user that runs Zeppelin may read the options file. This is the owner of the conf folder.
+# In a package, that belongs to root; then it is the owner of the place for the cluster's data.
 prepare_options() {
-  local owner group
+  local owned=$conf data
   (umask 077 && : >"$options$new")
   chmod 600 "$options$new"
   if ((EUID == 0)); then
-    # shellcheck disable=SC2012 # the numbers come before the name
-    read -r _ _ owner group _ <<<"$(ls -ldn -- "$conf")"
-    chown "$owner:$group" "$options$new"
+    data=$(ours=$ours$new value_of zeppelin.cluster.dir)
+    if [[ -O $conf && $data == /* ]]; then
+      owned=$data
+      while [[ ! -d $owned/ ]]; do owned=${owned%/*}; done
+    fi
+    chown --reference="$owned/" "$options$new"
   fi
   hidden_settings >"$options$new"
 }
@@ -447,6 +452,10 @@ main() {
   grep -q "' # zeppelin\.cluster\.addr\$" "$ours" || ! settings_missing ||
     say "zeppelin.cluster.addr is not set, so Zeppelin runs without a cluster:" \
       "set it with --set or in zeppelin-site.xml"
+  [[ $conf == "$home"/* || -e $home/cluster || -z $(find "$home" -prune -user 0) ]] ||
+    [[ -n $(value_of zeppelin.cluster.dir) ]] ||
+    say "$home belongs to root, so no other user can keep the cluster's data there: name a" \
+      "folder of Zeppelin's user, as with --set zeppelin.cluster.dir=/var/lib/zeppelin/cluster"
   check_hosts
 }
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,24 @@ public class InstallIT extends InstallScripts {
     uninstall();
     Files.delete(file);
     assertEquals(before, digest(home));
+  }
+
+  /** The layout of a package: home and conf belong to root, and conf is a link. */
+  @Test
+  public void inAPackageTheOwnerOfTheDataCanReadTheSecrets() throws Exception {
+    assumeTrue("needs root", Files.getOwner(home).getName().equals("root"));
+    Path conf = Files.move(home.resolve("conf"), top.resolve("etc"));
+    Files.createSymbolicLink(home.resolve("conf"), conf);
+    Path data = Files.createDirectory(top.resolve("var"));
+    succeed(command("chown", "nobody", data));
+    assertTrue(install(module("1.0")).contains("--set zeppelin.cluster.dir="));
+
+    Path secrets = Files.writeString(top.resolve("secrets"), "zeppelin.credentials.encryptKey=k");
+    String directory = "zeppelin.cluster.dir=" + data.resolve("cluster");
+    String said = install(module("1.0"), "--set", directory, "--set-from", secrets.toString());
+    assertFalse(said, said.contains("belongs to root"));
+    assertEquals("nobody", Files.getOwner(conf.resolve("zeppelin-cluster.options")).getName());
+    assertTrue(start(home).get("server").contains("/conf/zeppelin-cluster.options"));
   }
 
   @Test

@@ -77,6 +77,19 @@ public class RejectedInstallIT extends InstallScripts {
     assertFalse(succeed(command).contains("all is well"));
   }
 
+  @Test
+  public void theJavaOfTheGivenConfMustBeNewEnough() throws Exception {
+    Path java = Files.createDirectories(top.resolve("jdk/bin")).resolve("java");
+    Path conf = Files.createDirectories(top.resolve("etc"));
+    Files.writeString(conf.resolve("zeppelin-env.sh"), "JAVA_HOME=$ZEPPELIN_CONF_DIR/../jdk\n");
+    List<String> command =
+        command(DEV.resolve("install.sh"), "--jar", module("1.0"), "--conf", conf, home);
+    script(java, "#!/bin/sh", "echo 'openjdk version \"1.8.0_412\"' >&2");
+    refused(command, "needs Java 11 or newer", "is Java 8", conf + "/zeppelin-env.sh");
+    script(java, "#!/bin/sh", "echo 'openjdk version \"11.0.1\" 2018-10-16' >&2");
+    succeed(command);
+  }
+
   /**
    * Uses the real Java. The manifest of the jar names no main class, so its command {@code verify}
    * cannot run.
