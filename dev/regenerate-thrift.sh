@@ -2,39 +2,35 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Generates the Java classes of the wire protocol again, after a change of a .thrift file.
-# With --check, compares both with their digests from the last generation; that needs no compiler.
+# With --check, changes nothing, and fails if the classes in the repository differ.
 
 set -euo pipefail
 
 # shellcheck source=dev/common.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
-wanted=0.25.0
+# The newest compiler in conda-forge. Its classes also work with the newer libthrift of pom.xml. They
+# do not limit the depth of their own recursion, so no struct may contain itself.
+wanted=0.22.0
+installed=${XDG_CACHE_HOME:-$HOME/.cache}/zeppelin-cluster/thrift
 sources=$root/zeppelin-cluster-thrift/src/main/thrift
 target=$root/zeppelin-cluster-thrift/src/main/java
-recorded=$root/zeppelin-cluster-thrift/generated.sha256
 
-digests() (
-  cd -- "$root/zeppelin-cluster-thrift"
-  find src/main -type f \( -name '*.thrift' -o -path '*/wire/*.java' \) -print0 |
-    LC_ALL=C sort -z | xargs -0 sha256sum
-)
+[[ $# == 0 || $* == --check ]] || fail "usage: dev/regenerate-thrift.sh [--check]"
 
-if [[ $* == --check ]]; then
-  difference=$(digests | diff -- "$recorded" -) ||
-    fail "the generated classes do not match the .thrift files: run dev/regenerate-thrift.sh, and" \
-      "commit its result. Changed since it last ran:" \
-      $'\n'"$(awk '/^[<>]/ { print $3 }' <<<"$difference" | sort -u)"
-  exit
+has_compiler() {
+  [[ $(thrift --version 2>/dev/null) == "Thrift version $wanted" ]]
+}
+
+has_compiler || PATH=$installed/bin:$PATH
+if ! has_compiler; then
+  command -v micromamba >/dev/null ||
+    fail "other releases generate different code: put the Thrift compiler $wanted on the PATH," \
+      "or micromamba, with which this script installs it from conda-forge"
+  micromamba create -q -y -p "$installed" --override-channels -c conda-forge \
+    "thrift-compiler=$wanted" >&2 || fail "micromamba cannot install the compiler: see its error"
+  hash -r
 fi
-(($# == 0)) || fail "usage: dev/regenerate-thrift.sh [--check]"
-
-command -v thrift >/dev/null ||
-  fail "thrift is not on the PATH: install the Apache Thrift compiler $wanted, the release of libthrift in pom.xml"
-version=$(thrift --version)
-[[ $version == "Thrift version $wanted" ]] ||
-  fail "$(command -v thrift) is '$version', but other releases generate different code: install" \
-    "the compiler $wanted, the release of libthrift in pom.xml"
 
 fresh=$(mktemp -d)
 trap 'rm -rf -- "$fresh"' EXIT
@@ -44,11 +40,15 @@ for source in "$sources"/*.thrift; do
     -out "$fresh" "$source" || fail "thrift cannot compile $source: see its error above"
 done
 
-# Replaces the classes only after all were generated. All generated classes are in packages named
-# "wire", so that classes that are no longer in the protocol can be deleted without deleting written
-# code.
-mkdir -p -- "$target"
-find "$target" -type d -name wire -prune -exec rm -rf -- {} +
+if (($#)); then
+  diff -rq -- "$fresh" "$target" >&2 ||
+    fail "the generated classes do not match the .thrift files: run dev/regenerate-thrift.sh," \
+      "and commit its result"
+  exit
+fi
+
+# The folder has only generated classes. They are replaced after all were generated.
+rm -rf -- "$target"
+mkdir -- "$target"
 cp -R -- "$fresh/." "$target/"
-digests >"$recorded"
 say "generated $(find "$target" -name '*.java' | wc -l) classes in ${target#"$root/"}"
