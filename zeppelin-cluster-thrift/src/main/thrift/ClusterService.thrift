@@ -155,13 +155,6 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
   /** Returns when the list of notes of the called server has followed the log up to the index. */
   void followTree(1: i64 index) throws (1: ClusterManagerService.UnavailableException unavailable),
 
-  /**
-   * A server of a release before format 4 is about to change the paths of these notes, which the
-   * called server owns. Fails if the notes are in a shared storage.
-   */
-  void lockPaths(1: i64 treeLock, 2: list<string> noteIds)
-      throws (1: ClusterManagerService.UnavailableException unavailable),
-
   /** The answer to a call that took longer; pending again when it is not there yet. */
   RestAnswer restAnswer(1: string pending)
       throws (1: ClusterManagerService.RefusedException refused,

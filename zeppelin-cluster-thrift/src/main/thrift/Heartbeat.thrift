@@ -160,7 +160,7 @@ struct HeartbeatReply {
   2: optional i64 report,
   /** The leader's time zone, in which notes are scheduled on all servers. */
   3: optional string timeZone,
-  /** The time for schedules. Without one: 0, or absent while older servers may report no clock. */
+  /** The time for schedules. Without one: 0. */
   20: optional i64 scheduleMillis
 }
 

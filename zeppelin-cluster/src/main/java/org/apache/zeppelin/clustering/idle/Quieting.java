@@ -22,8 +22,6 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
-import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
-import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,9 +113,7 @@ final class Quieting implements UseCheck {
             (server, e) -> {
               LOGGER.info(
                   "Use of a process unknown server={} process={}: {}", server, ref, e.getMessage());
-              if (!isUnusedByOlderServer(server, e, ref)) {
-                silent.set(true);
-              }
+              silent.set(true);
             });
     for (ProcessUsage other : others.values()) {
       all.setInUse(all.isInUse() || other.isInUse());
@@ -127,18 +123,6 @@ final class Quieting implements UseCheck {
     return all.isInUse() || silent.get() || neededByNoteRuns.test(ref)
         ? Optional.empty()
         : Optional.of(all);
-  }
-
-  /** Older releases lack the call. A drain relies on their heartbeats, so that it can finish. */
-  private boolean isUnusedByOlderServer(String server, TException failure, ProcessRef ref) {
-    return servers.drain().isPresent()
-        && failure instanceof TApplicationException
-        && ((TApplicationException) failure).getType() == TApplicationException.UNKNOWN_METHOD
-        && servers.loads().getServers().stream()
-            .filter(load -> load.getServer().equals(server))
-            .anyMatch(
-                load ->
-                    !load.isSetRuns() || !load.getRuns().containsKey(ref.getInterpreterGroupId()));
   }
 
   @Override

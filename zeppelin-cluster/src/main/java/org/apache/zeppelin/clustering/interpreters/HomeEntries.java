@@ -16,12 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -130,7 +128,7 @@ public final class HomeEntries {
    * @param users in addition to those that the permissions name
    */
   public void bring(String server, Collection<String> noteIds, Collection<String> users) {
-    if (noteIds.isEmpty() || metadata.local().format().number() < Format.RECORDS) {
+    if (noteIds.isEmpty()) {
       return;
     }
     MetadataView view = metadata.latest();
@@ -206,9 +204,7 @@ public final class HomeEntries {
               + name
               + "' is no user, no id of a note, and no name that 'zeppelin-cluster homes' lists");
     }
-    if (view.format().number() < Format.RECORDS) {
-      throw new MetadataException("The home was not changed: " + FirstFormat.OBSTACLE);
-    }
+
     String entry = named(view, name);
     commit(Stream.of(put(entry, machine)));
     return entry;

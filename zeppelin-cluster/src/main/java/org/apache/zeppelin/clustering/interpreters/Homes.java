@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -77,9 +76,7 @@ final class Homes {
     List<String> servers = new ArrayList<>(members.get());
     servers.removeIf(
         id -> server(view, id).filter(s -> !s.getLabels().containsAll(scopes.labels)).isPresent());
-    if (view.format().number() < Format.RECORDS) {
-      return hashed(view, scopes.widestFirst().get(0), servers);
-    }
+
     return recorded(view, scopes, servers);
   }
 
@@ -276,7 +273,7 @@ final class Homes {
 
   /** The widest scope is included, because the neighbours follow it. */
   private Set<String> written(Scopes scopes) {
-    return scopes.usesFiles && metadata.local().format().number() >= Format.RECORDS
+    return scopes.usesFiles
         ? new LinkedHashSet<>(List.of(scopes.widestFirst().get(0), scopes.own))
         : Set.of();
   }

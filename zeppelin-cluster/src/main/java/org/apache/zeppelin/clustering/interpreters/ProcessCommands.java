@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -54,16 +53,15 @@ public final class ProcessCommands {
   }
 
   /** The change that turns a claim into the entry of a running process. */
-  static Consumer<ProcessEntry> address(
-      MetadataView view, LocalProcess process, long startTimeMillis) {
-    boolean namesLauncher = process.pid() != 0 && view.format().number() >= Format.RECORDS;
+  static Consumer<ProcessEntry> address(LocalProcess process, long startTimeMillis) {
+
     return entry ->
         entry
             .setState(ProcessState.RUNNING)
             .setHost(process.host())
             .setPort(process.port())
             .setPid(process.pid())
-            .setLauncher(namesLauncher ? entry.getManager() : null)
+            .setLauncher(process.pid() != 0 ? entry.getManager() : null)
             .setStartTimeMillis(startTimeMillis)
             .setExisting(process.existing())
             .setProperties(process.properties());

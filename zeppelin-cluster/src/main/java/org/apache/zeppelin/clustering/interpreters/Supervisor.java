@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -102,11 +101,8 @@ public final class Supervisor {
             this::entered);
   }
 
-  /** Until all servers have the format, they could not tell that their runs must wait. */
   static boolean isExpendable(MetadataView view, Entry entry) {
-    return view.format().number() < Format.RECORDS
-        || WarmProcesses.isUnused(view, entry)
-        || !hasVariables(entry.getValue().getProcess());
+    return WarmProcesses.isUnused(view, entry) || !hasVariables(entry.getValue().getProcess());
   }
 
   /** False if users lose nothing with the process. */
@@ -243,8 +239,7 @@ public final class Supervisor {
    */
   RunningProcess launched(Entry claim, LocalProcess process) throws StaleException, IOException {
     ProcessRef ref = ProcessCommands.ref(claim);
-    Consumer<ProcessEntry> address =
-        ProcessCommands.address(metadata.local(), process, System.currentTimeMillis());
+    Consumer<ProcessEntry> address = ProcessCommands.address(process, System.currentTimeMillis());
     try {
       Phase phase =
           await(

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -122,8 +121,7 @@ public final class Surroundings {
                 .filter(entry -> WarmProcesses.isUnused(view, entry))
                 .isPresent()
             && (isOutdatedHere(process, request.runner(), request.noteId())
-                || (view.format().number() >= Format.RECORDS
-                    && isOutdatedElsewhere(process, request)));
+                || isOutdatedElsewhere(process, request));
     if (outdated) {
       warm.endIfUnused(process, WHY);
     }

@@ -21,9 +21,7 @@ import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.shiro.subject.Subject;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -118,9 +116,7 @@ public final class ApiTokens {
     List<LoginPrincipal> principals = SessionForm.asText(who);
     String user = users.userOf(principals);
     List<Entry> present = users.latestOf(user, Keys.TOKEN_PREFIX);
-    if (entries.knownState().format().number() < Format.RECORDS) {
-      throw new RefusedException(FirstFormat.OBSTACLE);
-    }
+
     requireRoom(present);
     entries.removeAll(
         present.stream().filter(entry -> !isValid(entry)).collect(Collectors.toList()));

@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -87,14 +86,14 @@ final class LoginEntries {
     if (own.isRemoved(key, view)) {
       return Optional.empty();
     }
-    Optional<Entry> known = own.over(key, view).map(FirstFormat::restored);
+    Optional<Entry> known = own.over(key, view).map(FormerLogins::restored);
     return known.isPresent() ? known : latest(key);
   }
 
   /** Returns the latest committed entry, even if this server is about to delete it. */
   Optional<Entry> latest(String key) {
     awaitFresh(0);
-    return metadata.local().get(key).map(FirstFormat::restored);
+    return metadata.local().get(key).map(FormerLogins::restored);
   }
 
   /**
@@ -102,18 +101,13 @@ final class LoginEntries {
    * request.
    */
   Optional<Entry> known(String key) {
-    return own.over(key, metadata.local()).map(FirstFormat::restored);
-  }
-
-  /** True if the cluster has format 1, as far as this server has applied the log. */
-  boolean hasFirstFormat() {
-    return FirstFormat.applies(metadata.local());
+    return own.over(key, metadata.local()).map(FormerLogins::restored);
   }
 
   /** Returns the entries as far as this server has applied the log. */
   List<Entry> knownUnder(String prefix) {
     return metadata.local().list(prefix).stream()
-        .map(FirstFormat::restored)
+        .map(FormerLogins::restored)
         .collect(Collectors.toList());
   }
 
@@ -214,7 +208,7 @@ final class LoginEntries {
         .thenCompose(
             result -> {
               Entry current = result.getCode() == ResultCode.CONFLICT ? result.getCurrent() : null;
-              if (current != null && that.test(FirstFormat.restored(current).getValue())) {
+              if (current != null && that.test(FormerLogins.restored(current).getValue())) {
                 // Another server changed the login. It is deleted anyway.
                 return removal(key, current.getVersion(), that);
               }

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.shiro.session.mgt.SimpleSession;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,21 +63,17 @@ final class SealedSessions {
   /**
    * Creates the entry of a login or a begun login.
    *
-   * @param firstFormat true if the cluster has format 1
    * @param rest receives the attributes that stay on this server
    * @return empty if the session cannot be shared
    * @throws LoginUnavailableException if too many logins have begun
    */
-  Optional<LoginEntry> entry(SimpleSession session, boolean firstFormat, Map<Object, Object> rest) {
+  Optional<LoginEntry> entry(SimpleSession session, Map<Object, Object> rest) {
     boolean login = SessionForm.isLogin(session);
     Optional<String> obstacle = login ? SessionForm.notSealed(session) : Optional.empty();
     if (obstacle.isPresent()) {
       return refuse(obstacle.get());
     }
-    if (firstFormat) {
-      // A server of format 1 would take the entry for a session with a user.
-      return refuse(FirstFormat.OBSTACLE);
-    }
+
     Map<Object, Object> shared = new HashMap<>();
     SessionForm.attributes(session)
         .forEach((name, value) -> (isShared(login, name, value) ? shared : rest).put(name, value));

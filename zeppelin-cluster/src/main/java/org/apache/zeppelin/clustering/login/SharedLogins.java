@@ -8,14 +8,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 
 /**
@@ -86,26 +84,14 @@ public final class SharedLogins {
    * @throws MetadataException if there is no majority
    */
   public boolean acceptsTicket(String user, String shown, boolean use) {
-    if (former.knows(user, shown)) {
-      return !use || former.accepts(user, shown);
-    }
-    // Before a refusal, this server applies all committed changes.
-    return tickets.accept(user, shown, use) || former.knows(user, shown);
-  }
 
-  /**
-   * Call this before a message with an accepted ticket is forwarded to another server.
-   *
-   * @param roles asked only if a server of an older release may need them
-   * @throws MetadataException if there is no majority
-   */
-  public void announce(String user, Supplier<Collection<String>> roles) {
-    former.announce(user, roles);
+    // Before a refusal, this server applies all committed changes.
+    return tickets.accept(user, shown, use);
   }
 
   /** Metadata key of the login that the ticket belongs to. */
-  public String keyOfTicket(String user, String ticket) {
-    return former.knows(user, ticket) ? Keys.ticket(user) : Tickets.key(ticket);
+  public String keyOfTicket(String ticket) {
+    return Tickets.key(ticket);
   }
 
   /**
@@ -118,10 +104,7 @@ public final class SharedLogins {
    */
   public String obtainTicket(String user, Collection<String> roles, Optional<Session> session) {
     Optional<Serializable> id = session.map(Session::getId);
-    if (shiroAsks && id.isPresent() && former.has(id.get().toString())) {
-      return former.obtain(user, roles, id.get().toString());
-    }
-    former.loggedIn(user, roles);
+
     if (shiroAsks && id.isPresent()) {
       // The session already has an entry. If it has just ended, the ticket is not accepted.
       sessions.own().keepRoles(id.get(), roles);
@@ -143,11 +126,7 @@ public final class SharedLogins {
   public void removeTicket(String user, Optional<Session> session) {
     // Shiro cannot end a session whose ticket has ended.
     if (!shiroAsks || session.isEmpty()) {
-      try {
-        tickets.remove(user, session.map(Session::getId).map(Serializable::toString));
-      } finally {
-        former.loggedOut(user);
-      }
+      tickets.remove(user, session.map(Session::getId).map(Serializable::toString));
     }
   }
 

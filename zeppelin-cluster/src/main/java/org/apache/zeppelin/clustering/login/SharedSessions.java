@@ -249,7 +249,7 @@ final class SharedSessions extends AbstractSessionDAO {
       return Optional.of(SessionForm.entry(session));
     }
     return SessionForm.isLogin(session) || SessionForm.isBegun(session)
-        ? sealed.entry(session, entries.hasFirstFormat(), rest)
+        ? sealed.entry(session, rest)
         : Optional.empty();
   }
 
@@ -261,7 +261,7 @@ final class SharedSessions extends AbstractSessionDAO {
       Optional<LoginEntry> entry = entry(session, rest);
       stays = entry.isEmpty();
       if (!stays) {
-        String key = former.keyOfNew(session.getId().toString());
+        String key = Tickets.keyOfSession(session.getId().toString());
         logins.create(key, entry.get());
         parts.keep(key, session, rest);
       }
@@ -357,12 +357,7 @@ final class SharedSessions extends AbstractSessionDAO {
       SessionForm.attributes(plain).keySet().removeIf(SessionForm::isForCallback);
       own.add(plain);
     }
-    Optional<Entry> login = entries.known(session.key());
-    try {
-      entries.remove(session.key(), value -> true);
-    } finally {
-      login.ifPresent(entry -> former.loggedOut(logins.userOf(entry.getValue().getLogin())));
-    }
+    entries.remove(session.key(), value -> true);
   }
 
   /** Removes the session unless another server has used it since. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -215,15 +213,8 @@ final class UserLogins {
               + " users={} logins={}",
           users,
           gone.size());
-      entries.removeAll(withTickets(gone, users));
+      entries.removeAll(gone);
     }
-  }
-
-  /** Adds the users' tickets of format 1; see {@link FormerLogins}. */
-  private List<Entry> withTickets(List<Entry> logins, Set<String> users) {
-    List<Entry> all = new ArrayList<>(logins);
-    users.forEach(user -> entries.known(Keys.ticket(user)).ifPresent(all::add));
-    return all;
   }
 
   /** Ends all logins and tokens of the user on all servers. Returns their number. */
@@ -243,7 +234,7 @@ final class UserLogins {
 
   private int removeAllOf(String user) {
     List<Entry> his = latestOf(user, Keys.LOGIN_PREFIX);
-    entries.removeAll(withTickets(his, Set.of(user)));
+    entries.removeAll(his);
     return his.size();
   }
 
@@ -332,7 +323,7 @@ final class UserLogins {
   private Map<String, Set<String>> rolesByUser(MetadataView view) {
     Map<String, Set<String>> byUser = new HashMap<>();
     for (Entry entry : view.list(Keys.LOGIN_PREFIX)) {
-      LoginEntry login = login(FirstFormat.restored(entry));
+      LoginEntry login = login(FormerLogins.restored(entry));
       if (login.isSetRoles()) {
         byUser.computeIfAbsent(userOf(login), name -> new HashSet<>()).addAll(login.getRoles());
       }

@@ -40,7 +40,10 @@ public final class Format {
   /** The first format in which the pointer to a note can have a patch. */
   public static final int PATCHES = 7;
 
-  /** The first format in which all servers continue jobs, and the last for a shared storage. */
+  /**
+   * The first format of release 0.2.0, in which all servers continue jobs. Servers read all lower
+   * formats, but raise them before they serve users.
+   */
   public static final int JOBS = 8;
 
   /** The format of a log or snapshot that does not name one. */

@@ -12,13 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
-import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +56,9 @@ public final class SharedDirectoryCheck implements AutoCloseable {
   }
 
   private final Metadata metadata;
-  private final ProbeNote note;
+
   private final Optional<Path> directory;
-  private final boolean firstStorage;
+
   private final Runnable stepDown;
   private final Pause pause;
 
@@ -70,29 +67,20 @@ public final class SharedDirectoryCheck implements AutoCloseable {
 
   /**
    * @param directory empty if the notes are not in a shared directory
-   * @param firstStorage false if the directory is only the second of two storages
    * @param stepDown transfers the leadership if this server leads
    */
-  public SharedDirectoryCheck(
-      Metadata metadata,
-      Peers peers,
-      Optional<Path> directory,
-      boolean firstStorage,
-      Runnable stepDown) {
-    this(metadata, peers, directory, firstStorage, stepDown, TimeUnit.MILLISECONDS::sleep);
+  public SharedDirectoryCheck(Metadata metadata, Optional<Path> directory, Runnable stepDown) {
+
+    this(metadata, directory, stepDown, TimeUnit.MILLISECONDS::sleep);
   }
 
   SharedDirectoryCheck(
-      Metadata metadata,
-      Peers peers,
-      Optional<Path> directory,
-      boolean firstStorage,
-      Runnable stepDown,
-      Pause pause) {
+      Metadata metadata, Optional<Path> directory, Runnable stepDown, Pause pause) {
+
     this.metadata = metadata;
-    this.note = new ProbeNote(metadata, peers);
+
     this.directory = directory;
-    this.firstStorage = firstStorage;
+
     this.stepDown = stepDown;
     this.pause = pause;
   }
@@ -101,18 +89,15 @@ public final class SharedDirectoryCheck implements AutoCloseable {
    * Waits without a timeout until another server has looked for the file. This server must be a
    * member, and must not open a session before.
    *
-   * @param meanwhile lets this server open a session while the check goes on. It is called if the
-   *     directory is the second storage and the leader has an older release, which cannot look
-   *     there. Waiting would keep the upgrade from going on.
    * @return why this server must not run, and what to do; empty if it may
    */
-  public Optional<String> problem(Runnable meanwhile) throws InterruptedException {
+  public Optional<String> problem() throws InterruptedException {
     int missed = 0;
-    boolean warned = false;
+
     while (directory.isPresent() && anotherServerVotes()) {
       String[] reply;
       try {
-        reply = compare(directory.get()).split(" ", 2);
+        reply = ask(directory.get()).split(" ", 2);
       } catch (IOException e) {
         // A full disk or a missing mount can be repaired while this server waits.
         LOGGER.warn(
@@ -124,17 +109,7 @@ public final class SharedDirectoryCheck implements AutoCloseable {
         continue;
       } catch (MetadataException e) {
         LOGGER.debug("Directory of notes not compared yet", e);
-        if (isUnsupported(e)) {
-          if (!warned) {
-            LOGGER.warn(
-                "Directory of notes not checked, the leader has an older release. Make sure that all"
-                    + " servers share it before you upgrade more of them directory={}",
-                directory.get());
-          }
-          warned = true;
-          meanwhile.run();
-        }
-        pause.millis(isUnsupported(e) ? LONG_PAUSE_MILLIS : PAUSE_MILLIS);
+        pause.millis(PAUSE_MILLIS);
         continue;
       }
       Answer answer = Answer.valueOf(reply[0]);
@@ -151,33 +126,6 @@ public final class SharedDirectoryCheck implements AutoCloseable {
       pause.millis(PAUSE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
     }
     return Optional.empty();
-  }
-
-  /** Former releases name the topic that they do not support. */
-  private static boolean isUnsupported(MetadataException failure) {
-    return String.valueOf(failure.getMessage()).contains("'" + TOPIC + "'");
-  }
-
-  /** Asks the leader. If it has an older release, asks any server with a session for a note. */
-  private String compare(Path notes) throws IOException {
-    try {
-      return ask(notes);
-    } catch (MetadataException e) {
-      if (!firstStorage || !isUnsupported(e)) {
-        throw e;
-      }
-    }
-    List<String> others =
-        metadata.local().sessions().stream()
-            .map(Session::getOwner)
-            .filter(server -> !server.equals(metadata.serverId()))
-            .collect(Collectors.toList());
-    if (others.isEmpty()) {
-      throw new MetadataException("No other server is online");
-    }
-    // Random, because a server that is being drained claims no notes.
-    String other = others.get(ThreadLocalRandom.current().nextInt(others.size()));
-    return (note.isFoundBy(other, notes) ? Answer.FOUND : Answer.MISSING) + " " + other;
   }
 
   private boolean anotherServerVotes() {

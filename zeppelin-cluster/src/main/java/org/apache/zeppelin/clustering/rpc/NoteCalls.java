@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
-import java.util.List;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserRef;
@@ -24,8 +23,6 @@ public interface NoteCalls {
   String takeNote(String noteId) throws TException;
 
   void followTree(long index) throws TException;
-
-  void lockPaths(long treeLock, List<String> noteIds) throws TException;
 
   RestAnswer restAnswer(String pending) throws TException;
 }

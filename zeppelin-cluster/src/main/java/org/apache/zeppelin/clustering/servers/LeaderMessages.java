@@ -21,6 +21,9 @@ final class LeaderMessages {
   /** Gives a new leader the {@link CpuHistory} of a server. Older releases reject it. */
   static final String CPU_HISTORY = "cpu-history";
 
+  /** See {@link FormatOffer}. */
+  static final String FORMAT_OFFER = "format-offer";
+
   private LeaderMessages() {}
 
   static byte[] write(TBase<?, ?> struct) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,7 +13,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -67,6 +65,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   private final Set<String> probing = new HashSet<>();
 
   private ClockAgreement clocks = new ClockAgreement();
+  private FormatOffers offers = new FormatOffers();
   private Metadata metadata;
   private boolean leading;
   private long term;
@@ -104,6 +103,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     table.lead(nanoTicker.getAsLong());
     board.clear();
     clocks = new ClockAgreement();
+    offers = new FormatOffers();
     committing.clear();
     term = newTerm;
     leading = true;
@@ -131,6 +131,8 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
       case LeaderMessages.CPU_HISTORY:
         putHistory(LeaderMessages.read(payload, new ServerLoad()));
         return new byte[0];
+      case LeaderMessages.FORMAT_OFFER:
+        return offered(payload);
       default:
         throw new MetadataException("The leader does not support the request '" + topic + "'");
     }
@@ -146,6 +148,11 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     board.putHistory(own);
   }
 
+  private synchronized byte[] offered(byte[] offer) {
+    Metadata leader = leadingMetadata();
+    return offers.answer(offer, leader.local().format(), leader.status().members().all());
+  }
+
   private synchronized HeartbeatReply heard(Heartbeat heartbeat) {
     MetadataView view = leadingMetadata().local();
     Membership members = metadata.status().members();
@@ -154,6 +161,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
           "Server " + heartbeat.getServer() + " is no member of the cluster: it was removed");
     }
     view.format().require(heartbeat.getFormat());
+    offers.heard(heartbeat.getServer());
     Optional<Session> session = view.session(heartbeat.getSession());
     if (!session.isPresent() || !session.get().getOwner().equals(heartbeat.getServer())) {
       return new HeartbeatReply(false);
@@ -170,10 +178,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     HeartbeatReply reply = new HeartbeatReply(true).setTimeZone(TimeZone.getDefault().getID());
     long tickMillis = TimeUnit.NANOSECONDS.toMillis(now);
     clocks.put(heartbeat, tickMillis);
-    OptionalLong time = clocks.time(members.voters().size(), tickMillis);
-    if (time.isPresent() || view.format().number() >= Format.JOBS) {
-      reply.setScheduleMillis(time.orElse(0));
-    }
+    reply.setScheduleMillis(clocks.time(members.voters().size(), tickMillis).orElse(0));
     return board.put(heartbeat, wallMillis.getAsLong())
         ? reply.setReport(heartbeat.getReport())
         : reply;

@@ -107,7 +107,7 @@ public final class ServerSettings {
     return TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMillis);
   }
 
-  int format() {
+  public int format() {
     return format;
   }
 }

@@ -21,7 +21,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -42,7 +41,6 @@ public final class SharedSettings implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedSettings.class);
   private static final long RECHECK_MILLIS = 1_000;
-  private static final long FORMAT_MILLIS = 100;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -125,12 +123,6 @@ public final class SharedSettings implements AutoCloseable {
     }
   }
 
-  /** Until the format has the keys, this server keeps its own settings, and refuses changes. */
-  private boolean awaitsFormat() {
-    return FirstFormat.applies(metadata.local())
-        && !local.prefixes().stream().allMatch(FirstFormat::has);
-  }
-
   private void compareAfter(long millis) {
     if (!executor.isShutdown()) {
       executor.schedule(this::compare, millis, TimeUnit.MILLISECONDS);
@@ -138,10 +130,7 @@ public final class SharedSettings implements AutoCloseable {
   }
 
   private void compare() {
-    if (awaitsFormat()) {
-      compareAfter(FORMAT_MILLIS);
-      return;
-    }
+
     try {
       if (!compared.isDone()) {
         replaceDefaults();
@@ -270,9 +259,7 @@ public final class SharedSettings implements AutoCloseable {
     try {
       compared.get(waitMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      if (awaitsFormat()) {
-        throw new IOException("Nothing was changed: " + FirstFormat.OBSTACLE, e);
-      }
+
       throw new IOException(
           "This server has not loaded the interpreter settings of the cluster yet. Try again", e);
     }

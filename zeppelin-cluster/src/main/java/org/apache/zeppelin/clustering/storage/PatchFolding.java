@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Replicas;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -67,8 +66,7 @@ final class PatchFolding {
   /** Registers a save of this server, and returns whether it may be a patch. */
   boolean admits(String noteId, long claim) {
     claims.merge(noteId, claim, Math::max);
-    MetadataView view = metadata.local();
-    return view.format().number() >= Format.PATCHES && (!full || length(view, noteId) > 0);
+    return !full || length(metadata.local(), noteId) > 0;
   }
 
   /** Returns true if only a change of the log calls for another run. */

@@ -219,7 +219,7 @@ final class ClusterMember
                     : backupSaves().handle(call, gateways.rest::handle),
             services.retries()::submit,
             settings.notes(),
-            services.releaseInCalls(),
+            services.release(),
             System::nanoTime);
 
     this.saver =
@@ -227,8 +227,7 @@ final class ClusterMember
     this.contexts = new RequestContexts(openNotes.owners(), localNotes, saver, this);
     tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
     this.backupSaves =
-        new BackupSaves(
-            services.metadata(), peers, saver, settings.notes(), services.releaseInCalls());
+        new BackupSaves(services.metadata(), peers, saver, settings.notes(), services.release());
     this.warming =
         new Warming(
             services,

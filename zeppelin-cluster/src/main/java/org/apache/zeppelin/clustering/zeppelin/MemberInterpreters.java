@@ -133,7 +133,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.retries()::submit,
             new Placement(configured.placement()),
             configured.interpreters(),
-            services.releaseInCalls(),
+            services.release(),
             System::nanoTime);
     this.settings =
         new SettingsOfMember(services, manager, groups, cluster.older(), zeppelin, gateways.helium);

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.notes.forwarding.MoveHost;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
@@ -31,8 +30,7 @@ final class MemberMoves implements MoveHost {
 
   @Override
   public boolean takesNotes() {
-    return services.metadata().local().format().number() >= Format.RECORDS
-        && services.unready().isEmpty()
+    return services.unready().isEmpty()
         && services.storage().map(own -> own.freeBytes() > 0).orElse(true);
   }
 

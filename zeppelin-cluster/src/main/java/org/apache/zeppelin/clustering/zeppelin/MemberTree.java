@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -119,7 +118,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   void start() {
     watches.add(metadata.watch(follower));
     watches.add(metadata.watch(this));
-    listing.ifPresent(each -> watches.add(metadata.watch(each)));
+
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
     DaemonThreads.repeatUntil(
@@ -137,11 +136,10 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
       return;
     }
     try {
-      if (listing.isPresent()) {
-        listing.get().check();
-        files.orElseThrow().check();
+      if (files.isPresent()) {
+        files.get().check();
       }
-      if (!loaded && (listing.isEmpty() || metadata.local().format().number() >= Format.TREE)) {
+      if (!loaded) {
         compare();
         loaded = true;
       }
@@ -203,16 +201,9 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
       return;
     }
     follower.catchUp();
-    if (!hasTree() && listing.isPresent()) {
-      try {
-        listing.get().find(noteId);
-      } catch (IOException e) {
-        LOGGER.warn("Storage of notes not listed note={}", noteId, e);
-      }
-    }
   }
 
-  /** False while this server's list of notes is a listing of the storage. */
+  /** False until a new cluster has listed its shared storage. */
   boolean hasTree() {
     return follower.hasTree(metadata.local());
   }
@@ -236,12 +227,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     member.openNotes().moved(moved);
     moved.forEach(member.cron()::moved);
     member.openNotes().listChanged();
-    // A listing can miss a note that an earlier release is moving.
-    if (hasTree()) {
-      removed.forEach(member.cron()::unschedule);
-    } else {
-      member.access().noteList().changed();
-    }
+    removed.forEach(member.cron()::unschedule);
   }
 
   @Override

@@ -44,13 +44,10 @@ import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
-import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
-import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
-import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.junit.Before;
 import org.junit.Test;
@@ -192,17 +189,6 @@ public class IdleProcessesTest {
   public void aServerThatDoesNotAnswerKeepsIt() throws TException {
     when(other.askUsage(REF, true)).thenThrow(new TException("unknown call"));
     assertKept();
-  }
-
-  @Test
-  public void anOlderServerKeepsItExceptDuringADrain() throws TException {
-    when(other.askUsage(REF, true))
-        .thenThrow(new TApplicationException(TApplicationException.UNKNOWN_METHOD));
-    when(servers.loads())
-        .thenReturn(new ClusterLoads("a", List.of(new ServerLoad().setServer("b"))));
-    assertKept();
-    when(servers.drain()).thenReturn(Optional.of(Drain.RESTART));
-    assertTrue(own.stopIfUnused(REF, StopCause.DRAIN, "a", 0).join());
   }
 
   @Test

@@ -197,8 +197,7 @@ final class ClaimingServer {
         ProcessCommands.ref(claim),
         life ->
             replies.add(
-                life.launched(
-                    claim, connect(process), true, ProcessCommands.address(view, local, 0))));
+                life.launched(claim, connect(process), true, ProcessCommands.address(local, 0))));
   }
 
   private Running connect(Running process) {

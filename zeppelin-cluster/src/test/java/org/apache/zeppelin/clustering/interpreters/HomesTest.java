@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
+import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -422,11 +424,14 @@ public class HomesTest {
 
   @Test
   public void anOlderProcessWithAnUnknownAddressIsWhereTheHashHasPutIt() throws IOException {
-    Homes former = new Homes(new InMemoryMetadata(Format.RECORDS - 1), () -> members, true);
+
     for (int i = 0; i < 10; i++) {
       putOlderProcess("u" + i, "unknown");
-      GroupRequest request = byHand("u" + i, "N", PER_USER);
-      assertEquals(former.machines(request.scopes()).get(0), start(request));
+      String scope = "u" + i;
+      String first =
+          Collections.min(
+              members, Comparator.comparingDouble(id -> RendezvousHash.rank(scope, id, 1.0)));
+      assertEquals(first.split(":", -1)[0], start(byHand(scope, "N", PER_USER)));
     }
   }
 

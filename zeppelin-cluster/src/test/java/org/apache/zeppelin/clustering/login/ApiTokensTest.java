@@ -27,7 +27,6 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
-import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -261,14 +260,6 @@ public class ApiTokensTest {
     log.commit(RecoveryMark.checked(log.state()));
     assertFalse(works(earlier));
     assertTrue(works(later));
-  }
-
-  @Test
-  public void anEarlierFormatGetsNoToken() {
-    raise(Format.RECORDS - 1);
-    assertRefused(null, "Upgrade zeppelin-cluster on all servers");
-    assertEquals(
-        Format.RECORDS, CommandCheck.format(EntryCommands.remove(Keys.TOKEN_PREFIX + "k")));
   }
 
   @Test

@@ -14,10 +14,10 @@ import java.util.UUID;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
-import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
@@ -25,7 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
 import org.junit.Test;
 
-/** One server beside servers of format 1, whose entries the tests write and read. */
+/** One server whose log has logins of format 1. */
 public class FormerLoginsTest {
 
   private final MemoryLog log = new MemoryLog();
@@ -42,10 +42,6 @@ public class FormerLoginsTest {
           () -> false,
           () -> false);
   private final SessionDAO sessions = logins.sessions();
-
-  private void raise() {
-    log.commit(List.of(Commands.raise(2, "0.1.0")));
-  }
 
   private static String formerKey(String id) {
     return "login/" + KeyDigest.of(id);
@@ -80,10 +76,6 @@ public class FormerLoginsTest {
     return logins.obtainTicket(user, List.of("staff"), Optional.of(sessions.readSession(id)));
   }
 
-  private TicketEntry tickets(String user) {
-    return log.state().get("ticket/" + user).orElseThrow().getValue().getTicket();
-  }
-
   /** In the order of Zeppelin and Shiro. */
   private void logOut(String user, String id) {
     logins.removeTicket(user, Optional.of(sessions.readSession(id)));
@@ -98,26 +90,11 @@ public class FormerLoginsTest {
   }
 
   @Test
-  public void bothReleasesAcceptTheLoginsOfEachOther() {
-    String ann = formerLogin("ann");
-    logins.sweep();
-    assertEquals(formerTicket(ann), ticket("ann", ann));
-    assertTrue(logins.acceptsTicket("ann", formerTicket(ann), true));
-    assertFalse(logins.acceptsTicket("bob", formerTicket(ann), true));
-
-    String bob = login("bob");
-    assertTrue(log.state().get(formerKey(bob)).isPresent());
-    String ticket = ticket("bob", bob);
-    assertEquals(List.of(KeyDigest.of(ticket)), tickets("bob").getDigests());
-    assertEquals(List.of("staff"), tickets("bob").getRoles());
-    assertEquals("ticket/bob", logins.keyOfTicket("bob", ticket));
-  }
-
-  @Test
-  public void theEndOfALoginCountsInBothReleases() {
+  public void aFormerLoginCanBeEnded() {
     logOut("ann", formerLogin("ann"));
     formerLogin("bob");
     assertEquals(1, logins.end("bob"));
+    logins.sweep();
     assertEquals(List.of(), log.state().list(""));
 
     String eve = formerLogin("eve");
@@ -129,7 +106,7 @@ public class FormerLoginsTest {
   @Test
   public void aSessionSurvivesTheUpgradeButNotItsTicket() {
     String ann = formerLogin("ann");
-    raise();
+
     logins.sweep();
     assertFalse(logins.acceptsTicket("ann", formerTicket(ann), true));
 
@@ -143,46 +120,42 @@ public class FormerLoginsTest {
   }
 
   @Test
+  public void aLoginGetsItsLaterFieldsFromItsAttributes() {
+    LoginEntry packed =
+        new LoginEntry(
+            1,
+            2,
+            3,
+            List.of(),
+            Map.of(
+                "theme",
+                "dark",
+                "zeppelin-cluster.ticketOnly",
+                "",
+                "zeppelin-cluster.connected",
+                "",
+                "zeppelin-cluster.role.staff",
+                ""));
+
+    Entry restored = FormerLogins.restored(new Entry("login/k", EntryValue.login(packed), 1, 1, 0));
+
+    assertEquals(
+        new LoginEntry(1, 2, 3, List.of(), Map.of("theme", "dark"))
+            .setTicketOnly(true)
+            .setConnected(true)
+            .setRoles(List.of("staff")),
+        restored.getValue().getLogin());
+  }
+
+  @Test
   public void aTicketIsNoCookie() {
     String early = ticket("ann", login("ann"));
     assertNoCookie(early);
     String former = formerLogin("ann");
-    raise();
+
     assertNoCookie(early);
     assertNoCookie(formerTicket(former));
     assertNoCookie(ticket("ann", login("ann")));
-  }
-
-  @Test
-  public void aNewClusterIssuesNoFormerTickets() {
-    String ann = login("ann");
-    String ticket = ticket("ann", ann);
-    assertEquals(List.of(), tickets("ann").getDigests());
-    raise();
-    logins.sweep();
-    assertEquals(List.of(), log.state().list("ticket/"));
-    assertTrue(logins.acceptsTicket("ann", ticket, true));
-    assertEquals(ticket, ticket("ann", ann));
-  }
-
-  @Test
-  public void anOlderOwnerHandlesMessagesAfterALogoutInAnotherBrowser() {
-    logins.obtainTicket("ann", List.of(), Optional.empty());
-    log.commit(List.of(EntryCommands.remove("ticket/ann")));
-    logins.announce("ann", () -> Set.of("staff"));
-    assertEquals(List.of("staff"), tickets("ann").getRoles());
-  }
-
-  @Test
-  public void aBegunLoginIsSharedOnlyInALaterFormat() {
-    SimpleSession session = new SimpleSession();
-    sessions.create(session);
-    session.setAttribute("OidcClient$stateSessionParameter", "state");
-    sessions.update(session);
-    assertEquals(0, log.state().list("login/").size());
-    raise();
-    sessions.update(session);
-    assertEquals(1, log.state().list("login/").size());
   }
 
   @Test
@@ -193,7 +166,7 @@ public class FormerLoginsTest {
     session.setAttribute(LoginServers.AUTHENTICATED, true);
     sessions.update(session);
     ticket("4711", session.getId().toString());
-    raise();
+
     assertEquals(Set.of("staff"), logins.keptRoles("4711"));
   }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -29,8 +28,7 @@ final class MemoryLog {
 
   Result commit(List<Command> commands) {
     long index = state.index() + 1;
-    Request request =
-        new Request(new RequestId("test", index, index), FirstFormat.fit(commands, state));
+    Request request = new Request(new RequestId("test", index, index), commands);
     ApplyResult applied = state.apply(RequestGroup.record(List.of(request), 0), 1, index);
     state = applied.state();
     return applied.results().get(0);

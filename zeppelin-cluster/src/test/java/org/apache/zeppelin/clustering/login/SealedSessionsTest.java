@@ -11,7 +11,6 @@ import static org.junit.Assert.assertTrue;
 import java.io.Serializable;
 import java.net.URI;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,6 @@ import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Before;
 import org.junit.Test;
@@ -128,15 +126,6 @@ public class SealedSessionsTest extends LoginServers {
     }
     login(0, "anonymous");
     assertEquals(MAX_BEGUN + 1, entries("login/").size());
-  }
-
-  @Test
-  public void theFirstFormatIsReportedAsTheCause() {
-    SealedSessions sealed =
-        new SealedSessions(new LoginSettings(0, 0, 0, 0, 0, 1, MAX_BYTES, 1, 1, 1, 1), () -> 0);
-    SimpleSession session = read(0, begin(0));
-    assertEquals(Optional.empty(), sealed.entry(session, true, new HashMap<>()));
-    assertEquals(Set.of(FirstFormat.OBSTACLE), sealed.reported());
   }
 
   @Test

@@ -4,14 +4,9 @@ package org.apache.zeppelin.clustering.notes;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -26,12 +21,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
-import org.apache.zeppelin.clustering.servers.Peers;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
@@ -44,7 +34,6 @@ public class SharedDirectoryCheckTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
-  private final Peers peers = mock(Peers.class);
   private final List<SharedDirectoryCheck> checks = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
   private Path notes;
@@ -57,8 +46,6 @@ public class SharedDirectoryCheckTest {
     when(metadata.status())
         .thenReturn(
             new MetadataStatus(Optional.of("b:1"), 1, false, members, List.of(), List.of()));
-    when(metadata.local().sessions()).thenReturn(List.of(new Session("s", "b:1", 1, 1)));
-    when(metadata.commit(any())).thenReturn(CompletableFuture.completedFuture(new Result()));
   }
 
   @After
@@ -69,7 +56,7 @@ public class SharedDirectoryCheckTest {
   private void leaderHas(Path directory) {
     Metadata leader = mock(Metadata.class);
     when(leader.serverId()).thenReturn("b:1");
-    checks.add(new SharedDirectoryCheck(leader, peers, Optional.of(directory), true, () -> {}));
+    checks.add(new SharedDirectoryCheck(leader, Optional.of(directory), () -> {}));
     LeaderDuties duties = checks.get(checks.size() - 1).addTo(mock(LeaderDuties.class));
     doAnswer(
             call ->
@@ -85,23 +72,10 @@ public class SharedDirectoryCheckTest {
     }
   }
 
-  private void olderLeaderHas(Path directory) {
-    MetadataException unknown =
-        new MetadataException("The leader knows no topic 'shared-directory'");
-    doReturn(CompletableFuture.failedFuture(unknown)).when(metadata).askLeader(any(), any());
-    doAnswer(
-            call ->
-                CompletableFuture.completedFuture(
-                    notesIn(directory) > 0 ? Optional.of(new Entry()) : Optional.empty()))
-        .when(metadata)
-        .get(any());
-  }
-
-  private Optional<String> problem(boolean first, SharedDirectoryCheck.Pause pause)
-      throws InterruptedException {
+  private Optional<String> problem(SharedDirectoryCheck.Pause pause) throws InterruptedException {
     try (SharedDirectoryCheck check =
-        new SharedDirectoryCheck(metadata, peers, Optional.of(notes), first, () -> {}, pause)) {
-      return check.problem(() -> events.add("runs"));
+        new SharedDirectoryCheck(metadata, Optional.of(notes), () -> {}, pause)) {
+      return check.problem();
     }
   }
 
@@ -111,7 +85,6 @@ public class SharedDirectoryCheckTest {
     leaderHas(notes);
     Optional<String> problem =
         problem(
-            true,
             millis -> {
               events.add("waits");
               if (events.size() == 10) {
@@ -121,26 +94,5 @@ public class SharedDirectoryCheckTest {
     assertEquals(Optional.empty(), problem);
     assertEquals(Collections.nCopies(10, "waits"), events);
     assertEquals(0, notesIn(notes));
-  }
-
-  @Test(timeout = 20_000)
-  public void anOlderReleaseIsAskedForANote() throws Exception {
-    olderLeaderHas(notes);
-    assertEquals(Optional.empty(), problem(true, millis -> {}));
-    verify(peers).call(eq("b:1"), anyLong(), any());
-
-    olderLeaderHas(folder.newFolder("copy").toPath());
-    assertTrue(problem(true, millis -> {}).orElseThrow().contains("is not shared: server b:1"));
-    assertEquals(List.of(), events);
-    assertEquals(0, notesIn(notes));
-  }
-
-  @Test(timeout = 20_000)
-  public void aSecondStorageIsComparedAsSoonAsTheLeaderCan() throws Exception {
-    olderLeaderHas(notes);
-    Path copy = folder.newFolder("copy").toPath();
-    assertTrue(problem(false, millis -> leaderHas(copy)).orElseThrow().contains("is not shared"));
-    assertEquals(List.of("runs"), events);
-    verify(peers, never()).call(any(), anyLong(), any());
   }
 }

@@ -6,8 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -18,8 +16,6 @@ final class Cluster implements Faults.Target<SimulatedServer> {
 
   private static final int SERVERS = 3;
   private static final int USERS = 2;
-  private static final int FIRST = Format.FIRST.number();
-  private static final int OLDER_ONE_IN = 8;
 
   private final Scheduler scheduler = Scheduler.current();
   private final SimulatedLog log = new SimulatedLog(scheduler);
@@ -29,7 +25,6 @@ final class Cluster implements Faults.Target<SimulatedServer> {
   private final Promises promises;
   private int names;
   private boolean open;
-  private boolean upgraded;
 
   Cluster(Notes notes, Promises promises) {
     this.notes = notes;
@@ -43,46 +38,18 @@ final class Cluster implements Faults.Target<SimulatedServer> {
     }
   }
 
-  /** Starts a server with the present or an older release, as during upgrades and downgrades. */
   private void start(String name) {
-    start(name, anyFormat());
-  }
-
-  private int anyFormat() {
-    return !upgraded && scheduler.random(OLDER_ONE_IN) == 0 ? FIRST : Format.RECORDS;
-  }
-
-  private void start(String name, int format) {
     Machine machine = scheduler.machine(name);
-    machine.start(() -> run(machine, format));
+    machine.start(() -> run(machine));
   }
 
-  private void run(Machine machine, int format) {
-    Trace.say("start, supports format " + format);
-    try {
-      SimulatedServer server =
-          new SimulatedServer(log, format, () -> upgrade(servers.get(machine.name())), promises);
-      servers.put(machine.name(), server);
-      if (upgraded && format == FIRST) {
-        upgrade(server);
-      } else if (open) {
-        open(server);
-      }
-    } catch (MetadataException e) {
-      Trace.say("not started: " + e.getMessage());
-      start(machine.name(), Format.RECORDS);
-      machine.crash();
+  private void run(Machine machine) {
+    Trace.say("start");
+    SimulatedServer server = new SimulatedServer(log, promises);
+    servers.put(machine.name(), server);
+    if (open) {
+      open(server);
     }
-  }
-
-  private void upgrade(SimulatedServer server) {
-    restart(server, Format.RECORDS);
-  }
-
-  /** Restarts the servers of the older release with the present one. */
-  void upgrade() {
-    upgraded = true;
-    List.copyOf(servers.values()).stream().filter(SimulatedServer::isOlder).forEach(this::upgrade);
   }
 
   boolean complete() {
@@ -121,15 +88,11 @@ final class Cluster implements Faults.Target<SimulatedServer> {
   /** Ends the process of a server and starts a new one. */
   @Override
   public void restart(SimulatedServer server) {
-    restart(server, anyFormat());
-  }
-
-  private void restart(SimulatedServer server, int format) {
     Machine machine = server.machine();
     servers.remove(machine.name());
     machine.crash();
     users.removeIf(User::lost);
-    start(machine.name(), format);
+    start(machine.name());
   }
 
   /** Stops all users. Servers that start later get none. */

@@ -41,17 +41,12 @@ public final class Scenario implements LongConsumer {
     cluster.start();
     await("a server has not started", cluster::complete);
     cluster.log().start();
-    if (cluster.servers().stream().noneMatch(SimulatedServer::isOlder)) {
-      await("the cluster has no tree", promises::hasTree);
-      changeBesideAPausedServer();
-      removeBesideAnOwner();
-    }
+    await("the cluster has no tree", promises::hasTree);
+    changeBesideAPausedServer();
+    removeBesideAnOwner();
     cluster.open();
     while (scheduler.steps() < steps) {
       faults.next();
-      if (scheduler.steps() > steps / 2) {
-        cluster.upgrade();
-      }
     }
     faults.end();
     Trace.say("no more faults");

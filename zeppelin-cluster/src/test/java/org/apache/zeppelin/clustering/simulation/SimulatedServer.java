@@ -11,7 +11,6 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -26,6 +25,7 @@ import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Runs;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /** A server with a shared storage: production classes, connected as in {@code ClusterMember}. */
@@ -33,21 +33,13 @@ final class SimulatedServer extends Member {
 
   private static final long CHECK_MILLIS = 500;
 
-  private final boolean older;
   private final SimulatedZeppelin zeppelin;
   private final RunCoordinator runs;
   private boolean loaded;
 
-  /**
-   * Starts a server on the machine of the calling thread.
-   *
-   * @param format the highest format of the metadata that this server supports
-   * @param stopped called when its metadata can no longer take part
-   * @throws MetadataException if the metadata already has a higher format
-   */
-  SimulatedServer(SimulatedLog log, int format, Runnable stopped, Promises promises) {
-    super(log, format, stopped);
-    older = format < Format.TREE;
+  /** Starts a server on the machine of the calling thread. */
+  SimulatedServer(SimulatedLog log, Promises promises) {
+    super(log, Format.JOBS, () -> Scheduler.current().broken("The metadata has stopped"));
     fence.add(SimulatedFiles.ROOT);
     SimulatedFiles store = new SimulatedFiles(fence);
     SimulatedTree list = new SimulatedTree(store.list(), this::listChanged);
@@ -82,7 +74,7 @@ final class SimulatedServer extends Member {
         openNotes,
         runs);
     sessions.start(metadata);
-    List.of(follower, listing, files).forEach(metadata::watch);
+    List.of(follower, files).forEach(metadata::watch);
     follower.follow();
     Runnable check =
         () -> {
@@ -90,7 +82,7 @@ final class SimulatedServer extends Member {
             files.check();
             loaded =
                 loaded
-                    || metadata.local().format().number() >= Format.TREE
+                    || metadata.local().format().number() >= Format.JOBS
                         && attempt(listing::reload);
           }
         };
@@ -111,11 +103,6 @@ final class SimulatedServer extends Member {
         Blocking.await(metadata.commit(List.of(EntryCommands.set(key, 0, open))));
       }
     }
-  }
-
-  /** True if this server has a release without the tree. */
-  boolean isOlder() {
-    return older;
   }
 
   SimulatedZeppelin zeppelin() {

@@ -99,13 +99,6 @@ public class PatchFoldingTest {
   }
 
   @Test
-  public void noPatchIsWrittenUntilAllServersSupportIt() throws IOException {
-    save("second");
-    assertFalse(pointer().isSetPatch());
-    upgradeAndPatch();
-  }
-
-  @Test
   public void aLargeNoteGetsNoPatch() throws IOException {
     upgradeAndPatch();
     String text = "x".repeat(NoteTexts.MAX_PATCHED_BYTES - 1);

@@ -731,14 +731,14 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
           case 5: // OLDER
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list8 = iprot.readListBegin();
-                struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list8.size);
-                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem9;
-                for (int _i10 = 0; _i10 < _list8.size; ++_i10)
+                org.apache.thrift.protocol.TList _list0 = iprot.readListBegin();
+                struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list0.size);
+                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem1;
+                for (int _i2 = 0; _i2 < _list0.size; ++_i2)
                 {
-                  _elem9 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
-                  _elem9.read(iprot);
-                  struct.older.add(_elem9);
+                  _elem1 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
+                  _elem1.read(iprot);
+                  struct.older.add(_elem1);
                 }
                 iprot.readListEnd();
               }
@@ -788,9 +788,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         oprot.writeFieldBegin(OLDER_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.older.size()));
-          for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter11 : struct.older)
+          for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter3 : struct.older)
           {
-            _iter11.write(oprot);
+            _iter3.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -820,9 +820,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       struct.note.write(oprot);
       {
         oprot.writeI32(struct.older.size());
-        for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter12 : struct.older)
+        for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter4 : struct.older)
         {
-          _iter12.write(oprot);
+          _iter4.write(oprot);
         }
       }
     }
@@ -840,14 +840,14 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       struct.note.read(iprot);
       struct.setNoteIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list13 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list13.size);
-        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem14;
-        for (int _i15 = 0; _i15 < _list13.size; ++_i15)
+        org.apache.thrift.protocol.TList _list5 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list5.size);
+        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem6;
+        for (int _i7 = 0; _i7 < _list5.size; ++_i7)
         {
-          _elem14 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
-          _elem14.read(iprot);
-          struct.older.add(_elem14);
+          _elem6 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
+          _elem6.read(iprot);
+          struct.older.add(_elem6);
         }
       }
       struct.setOlderIsSet(true);

@@ -45,15 +45,6 @@ public class ClusterService {
     public void followTree(long index) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
-     * A server of a release before format 4 is about to change the paths of these notes, which the
-     * called server owns. Fails if the notes are in a shared storage.
-     * 
-     * @param treeLock
-     * @param noteIds
-     */
-    public void lockPaths(long treeLock, java.util.List<java.lang.String> noteIds) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
-
-    /**
      * The answer to a call that took longer; pending again when it is not there yet.
      * 
      * @param pending
@@ -198,8 +189,6 @@ public class ClusterService {
     public void takeNote(java.lang.String noteId, org.apache.thrift.async.AsyncMethodCallback<java.lang.String> resultHandler) throws org.apache.thrift.TException;
 
     public void followTree(long index, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
-
-    public void lockPaths(long treeLock, java.util.List<java.lang.String> noteIds, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
 
     public void restAnswer(java.lang.String pending, org.apache.thrift.async.AsyncMethodCallback<RestAnswer> resultHandler) throws org.apache.thrift.TException;
 
@@ -416,31 +405,6 @@ public class ClusterService {
     {
       followTree_result result = new followTree_result();
       receiveBase(result, "followTree");
-      if (result.unavailable != null) {
-        throw result.unavailable;
-      }
-      return;
-    }
-
-    @Override
-    public void lockPaths(long treeLock, java.util.List<java.lang.String> noteIds) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
-    {
-      send_lockPaths(treeLock, noteIds);
-      recv_lockPaths();
-    }
-
-    public void send_lockPaths(long treeLock, java.util.List<java.lang.String> noteIds) throws org.apache.thrift.TException
-    {
-      lockPaths_args args = new lockPaths_args();
-      args.setTreeLock(treeLock);
-      args.setNoteIds(noteIds);
-      sendBase("lockPaths", args);
-    }
-
-    public void recv_lockPaths() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
-    {
-      lockPaths_result result = new lockPaths_result();
-      receiveBase(result, "lockPaths");
       if (result.unavailable != null) {
         throw result.unavailable;
       }
@@ -1117,45 +1081,6 @@ public class ClusterService {
     }
 
     @Override
-    public void lockPaths(long treeLock, java.util.List<java.lang.String> noteIds, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
-      checkReady();
-      lockPaths_call method_call = new lockPaths_call(treeLock, noteIds, resultHandler, this, ___protocolFactory, ___transport);
-      this.___currentMethod = method_call;
-      ___manager.call(method_call);
-    }
-
-    public static class lockPaths_call extends org.apache.thrift.async.TAsyncMethodCall<Void> {
-      private long treeLock;
-      private java.util.List<java.lang.String> noteIds;
-      public lockPaths_call(long treeLock, java.util.List<java.lang.String> noteIds, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
-        super(client, protocolFactory, transport, resultHandler, false);
-        this.treeLock = treeLock;
-        this.noteIds = noteIds;
-      }
-
-      @Override
-      public void write_args(org.apache.thrift.protocol.TProtocol prot) throws org.apache.thrift.TException {
-        prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("lockPaths", org.apache.thrift.protocol.TMessageType.CALL, 0));
-        lockPaths_args args = new lockPaths_args();
-        args.setTreeLock(treeLock);
-        args.setNoteIds(noteIds);
-        args.write(prot);
-        prot.writeMessageEnd();
-      }
-
-      @Override
-      public Void getResult() throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException {
-        if (getState() != org.apache.thrift.async.TAsyncMethodCall.State.RESPONSE_READ) {
-          throw new java.lang.IllegalStateException("Method call not finished!");
-        }
-        org.apache.thrift.transport.TMemoryInputTransport memoryTransport = new org.apache.thrift.transport.TMemoryInputTransport(getFrameBuffer().array());
-        org.apache.thrift.protocol.TProtocol prot = client.getProtocolFactory().getProtocol(memoryTransport);
-        (new Client(prot)).recv_lockPaths();
-        return null;
-      }
-    }
-
-    @Override
     public void restAnswer(java.lang.String pending, org.apache.thrift.async.AsyncMethodCallback<RestAnswer> resultHandler) throws org.apache.thrift.TException {
       checkReady();
       restAnswer_call method_call = new restAnswer_call(pending, resultHandler, this, ___protocolFactory, ___transport);
@@ -1755,7 +1680,6 @@ public class ClusterService {
       processMap.put("rest", new rest());
       processMap.put("takeNote", new takeNote());
       processMap.put("followTree", new followTree());
-      processMap.put("lockPaths", new lockPaths());
       processMap.put("restAnswer", new restAnswer());
       processMap.put("fire", new fire());
       processMap.put("askUsage", new askUsage());
@@ -1998,43 +1922,6 @@ public class ClusterService {
         followTree_result result = getEmptyResultInstance();
         try {
           iface.followTree(args.index);
-        } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
-          result.unavailable = unavailable;
-        }
-        return result;
-      }
-    }
-
-    public static class lockPaths<I extends Iface> extends org.apache.thrift.ProcessFunction<I, lockPaths_args, lockPaths_result> {
-      public lockPaths() {
-        super("lockPaths");
-      }
-
-      @Override
-      public lockPaths_args getEmptyArgsInstance() {
-        return new lockPaths_args();
-      }
-
-      @Override
-      public boolean isOneway() {
-        return false;
-      }
-
-      @Override
-      protected boolean rethrowUnhandledExceptions() {
-        return false;
-      }
-
-      @Override
-      public lockPaths_result getEmptyResultInstance() {
-        return new lockPaths_result();
-      }
-
-      @Override
-      public lockPaths_result getResult(I iface, lockPaths_args args) throws org.apache.thrift.TException {
-        lockPaths_result result = getEmptyResultInstance();
-        try {
-          iface.lockPaths(args.treeLock, args.noteIds);
         } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
           result.unavailable = unavailable;
         }
@@ -2668,7 +2555,6 @@ public class ClusterService {
       processMap.put("rest", new rest());
       processMap.put("takeNote", new takeNote());
       processMap.put("followTree", new followTree());
-      processMap.put("lockPaths", new lockPaths());
       processMap.put("restAnswer", new restAnswer());
       processMap.put("fire", new fire());
       processMap.put("askUsage", new askUsage());
@@ -3154,81 +3040,6 @@ public class ClusterService {
       @Override
       public void start(I iface, followTree_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
         iface.followTree(args.index,resultHandler);
-      }
-    }
-
-    public static class lockPaths<I extends AsyncIface> extends org.apache.thrift.AsyncProcessFunction<I, lockPaths_args, Void, lockPaths_result> {
-      public lockPaths() {
-        super("lockPaths");
-      }
-
-      @Override
-      public lockPaths_result getEmptyResultInstance() {
-        return new lockPaths_result();
-      }
-
-      @Override
-      public lockPaths_args getEmptyArgsInstance() {
-        return new lockPaths_args();
-      }
-
-      @Override
-      public org.apache.thrift.async.AsyncMethodCallback<Void> getResultHandler(final org.apache.thrift.server.AbstractNonblockingServer.AsyncFrameBuffer fb, final int seqid) {
-        final org.apache.thrift.AsyncProcessFunction fcall = this;
-        return new org.apache.thrift.async.AsyncMethodCallback<Void>() { 
-          @Override
-          public void onComplete(Void o) {
-            lockPaths_result result = new lockPaths_result();
-            try {
-              fcall.sendResponse(fb, result, org.apache.thrift.protocol.TMessageType.REPLY,seqid);
-            } catch (org.apache.thrift.transport.TTransportException e) {
-              _LOGGER.error("TTransportException writing to internal frame buffer", e);
-              fb.close();
-            } catch (java.lang.Exception e) {
-              _LOGGER.error("Exception writing to internal frame buffer", e);
-              onError(e);
-            }
-          }
-          @Override
-          public void onError(java.lang.Exception e) {
-            byte msgType = org.apache.thrift.protocol.TMessageType.REPLY;
-            org.apache.thrift.TSerializable msg;
-            lockPaths_result result = new lockPaths_result();
-            if (e instanceof org.apache.zeppelin.clustering.rpc.wire.UnavailableException) {
-              result.unavailable = (org.apache.zeppelin.clustering.rpc.wire.UnavailableException) e;
-              result.setUnavailableIsSet(true);
-              msg = result;
-            } else if (e instanceof org.apache.thrift.transport.TTransportException) {
-              _LOGGER.error("TTransportException inside handler", e);
-              fb.close();
-              return;
-            } else if (e instanceof org.apache.thrift.TApplicationException) {
-              _LOGGER.error("TApplicationException inside handler", e);
-              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
-              msg = (org.apache.thrift.TApplicationException)e;
-            } else {
-              _LOGGER.error("Exception inside handler", e);
-              msgType = org.apache.thrift.protocol.TMessageType.EXCEPTION;
-              msg = new org.apache.thrift.TApplicationException(org.apache.thrift.TApplicationException.INTERNAL_ERROR, e.getMessage());
-            }
-            try {
-              fcall.sendResponse(fb,msg,msgType,seqid);
-            } catch (java.lang.Exception ex) {
-              _LOGGER.error("Exception writing to internal frame buffer", ex);
-              fb.close();
-            }
-          }
-        };
-      }
-
-      @Override
-      public boolean isOneway() {
-        return false;
-      }
-
-      @Override
-      public void start(I iface, lockPaths_args args, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException {
-        iface.lockPaths(args.treeLock, args.noteIds,resultHandler);
       }
     }
 
@@ -9778,915 +9589,6 @@ public class ClusterService {
 
       @Override
       public void read(org.apache.thrift.protocol.TProtocol prot, followTree_result struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(1);
-        if (incoming.get(0)) {
-          struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
-          struct.unavailable.read(iprot);
-          struct.setUnavailableIsSet(true);
-        }
-      }
-    }
-
-    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
-      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
-    }
-  }
-
-  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
-  public static class lockPaths_args implements org.apache.thrift.TBase<lockPaths_args, lockPaths_args._Fields>, java.io.Serializable, Cloneable, Comparable<lockPaths_args>   {
-    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("lockPaths_args");
-
-    private static final org.apache.thrift.protocol.TField TREE_LOCK_FIELD_DESC = new org.apache.thrift.protocol.TField("treeLock", org.apache.thrift.protocol.TType.I64, (short)1);
-    private static final org.apache.thrift.protocol.TField NOTE_IDS_FIELD_DESC = new org.apache.thrift.protocol.TField("noteIds", org.apache.thrift.protocol.TType.LIST, (short)2);
-
-    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new lockPaths_argsStandardSchemeFactory();
-    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new lockPaths_argsTupleSchemeFactory();
-
-    private long treeLock; // required
-    private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> noteIds; // required
-
-    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
-    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
-      TREE_LOCK((short)1, "treeLock"),
-      NOTE_IDS((short)2, "noteIds");
-
-      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
-
-      static {
-        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
-          byName.put(field.getFieldName(), field);
-        }
-      }
-
-      /**
-       * Find the _Fields constant that matches fieldId, or null if its not found.
-       */
-      @org.apache.thrift.annotation.Nullable
-      public static _Fields findByThriftId(int fieldId) {
-        switch(fieldId) {
-          case 1: // TREE_LOCK
-            return TREE_LOCK;
-          case 2: // NOTE_IDS
-            return NOTE_IDS;
-          default:
-            return null;
-        }
-      }
-
-      /**
-       * Find the _Fields constant that matches fieldId, throwing an exception
-       * if it is not found.
-       */
-      public static _Fields findByThriftIdOrThrow(int fieldId) {
-        _Fields fields = findByThriftId(fieldId);
-        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
-        return fields;
-      }
-
-      /**
-       * Find the _Fields constant that matches name, or null if its not found.
-       */
-      @org.apache.thrift.annotation.Nullable
-      public static _Fields findByName(java.lang.String name) {
-        return byName.get(name);
-      }
-
-      private final short _thriftId;
-      private final java.lang.String _fieldName;
-
-      _Fields(short thriftId, java.lang.String fieldName) {
-        _thriftId = thriftId;
-        _fieldName = fieldName;
-      }
-
-      @Override
-      public short getThriftFieldId() {
-        return _thriftId;
-      }
-
-      @Override
-      public java.lang.String getFieldName() {
-        return _fieldName;
-      }
-    }
-
-    // isset id assignments
-    private static final int __TREELOCK_ISSET_ID = 0;
-    private byte __isset_bitfield = 0;
-    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
-    static {
-      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
-      tmpMap.put(_Fields.TREE_LOCK, new org.apache.thrift.meta_data.FieldMetaData("treeLock", org.apache.thrift.TFieldRequirementType.DEFAULT, 
-          new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
-      tmpMap.put(_Fields.NOTE_IDS, new org.apache.thrift.meta_data.FieldMetaData("noteIds", org.apache.thrift.TFieldRequirementType.DEFAULT, 
-          new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
-              new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
-      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
-      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(lockPaths_args.class, metaDataMap);
-    }
-
-    public lockPaths_args() {
-    }
-
-    public lockPaths_args(
-      long treeLock,
-      java.util.List<java.lang.String> noteIds)
-    {
-      this();
-      this.treeLock = treeLock;
-      setTreeLockIsSet(true);
-      this.noteIds = noteIds;
-    }
-
-    /**
-     * Performs a deep copy on <i>other</i>.
-     */
-    public lockPaths_args(lockPaths_args other) {
-      __isset_bitfield = other.__isset_bitfield;
-      this.treeLock = other.treeLock;
-      if (other.isSetNoteIds()) {
-        java.util.List<java.lang.String> __this__noteIds = new java.util.ArrayList<java.lang.String>(other.noteIds);
-        this.noteIds = __this__noteIds;
-      }
-    }
-
-    @Override
-    public lockPaths_args deepCopy() {
-      return new lockPaths_args(this);
-    }
-
-    @Override
-    public void clear() {
-      setTreeLockIsSet(false);
-      this.treeLock = 0;
-      this.noteIds = null;
-    }
-
-    public long getTreeLock() {
-      return this.treeLock;
-    }
-
-    public lockPaths_args setTreeLock(long treeLock) {
-      this.treeLock = treeLock;
-      setTreeLockIsSet(true);
-      return this;
-    }
-
-    public void unsetTreeLock() {
-      __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __TREELOCK_ISSET_ID);
-    }
-
-    /** Returns true if field treeLock is set (has been assigned a value) and false otherwise */
-    public boolean isSetTreeLock() {
-      return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __TREELOCK_ISSET_ID);
-    }
-
-    public void setTreeLockIsSet(boolean value) {
-      __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __TREELOCK_ISSET_ID, value);
-    }
-
-    public int getNoteIdsSize() {
-      return (this.noteIds == null) ? 0 : this.noteIds.size();
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    public java.util.Iterator<java.lang.String> getNoteIdsIterator() {
-      return (this.noteIds == null) ? null : this.noteIds.iterator();
-    }
-
-    public void addToNoteIds(java.lang.String elem) {
-      if (this.noteIds == null) {
-        this.noteIds = new java.util.ArrayList<java.lang.String>();
-      }
-      this.noteIds.add(elem);
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    public java.util.List<java.lang.String> getNoteIds() {
-      return this.noteIds;
-    }
-
-    public lockPaths_args setNoteIds(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> noteIds) {
-      this.noteIds = noteIds;
-      return this;
-    }
-
-    public void unsetNoteIds() {
-      this.noteIds = null;
-    }
-
-    /** Returns true if field noteIds is set (has been assigned a value) and false otherwise */
-    public boolean isSetNoteIds() {
-      return this.noteIds != null;
-    }
-
-    public void setNoteIdsIsSet(boolean value) {
-      if (!value) {
-        this.noteIds = null;
-      }
-    }
-
-    @Override
-    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
-      switch (field) {
-      case TREE_LOCK:
-        if (value == null) {
-          unsetTreeLock();
-        } else {
-          setTreeLock((java.lang.Long)value);
-        }
-        break;
-
-      case NOTE_IDS:
-        if (value == null) {
-          unsetNoteIds();
-        } else {
-          setNoteIds((java.util.List<java.lang.String>)value);
-        }
-        break;
-
-      }
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    @Override
-    public java.lang.Object getFieldValue(_Fields field) {
-      switch (field) {
-      case TREE_LOCK:
-        return getTreeLock();
-
-      case NOTE_IDS:
-        return getNoteIds();
-
-      }
-      throw new java.lang.IllegalStateException();
-    }
-
-    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
-    @Override
-    public boolean isSet(_Fields field) {
-      if (field == null) {
-        throw new java.lang.IllegalArgumentException();
-      }
-
-      switch (field) {
-      case TREE_LOCK:
-        return isSetTreeLock();
-      case NOTE_IDS:
-        return isSetNoteIds();
-      }
-      throw new java.lang.IllegalStateException();
-    }
-
-    @Override
-    public boolean equals(java.lang.Object that) {
-      if (that instanceof lockPaths_args)
-        return this.equals((lockPaths_args)that);
-      return false;
-    }
-
-    public boolean equals(lockPaths_args that) {
-      if (that == null)
-        return false;
-      if (this == that)
-        return true;
-
-      boolean this_present_treeLock = true;
-      boolean that_present_treeLock = true;
-      if (this_present_treeLock || that_present_treeLock) {
-        if (!(this_present_treeLock && that_present_treeLock))
-          return false;
-        if (this.treeLock != that.treeLock)
-          return false;
-      }
-
-      boolean this_present_noteIds = true && this.isSetNoteIds();
-      boolean that_present_noteIds = true && that.isSetNoteIds();
-      if (this_present_noteIds || that_present_noteIds) {
-        if (!(this_present_noteIds && that_present_noteIds))
-          return false;
-        if (!this.noteIds.equals(that.noteIds))
-          return false;
-      }
-
-      return true;
-    }
-
-    @Override
-    public int hashCode() {
-      int hashCode = 1;
-
-      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(treeLock);
-
-      hashCode = hashCode * 8191 + ((isSetNoteIds()) ? 131071 : 524287);
-      if (isSetNoteIds())
-        hashCode = hashCode * 8191 + noteIds.hashCode();
-
-      return hashCode;
-    }
-
-    @Override
-    public int compareTo(lockPaths_args other) {
-      if (!getClass().equals(other.getClass())) {
-        return getClass().getName().compareTo(other.getClass().getName());
-      }
-
-      int lastComparison = 0;
-
-      lastComparison = java.lang.Boolean.compare(isSetTreeLock(), other.isSetTreeLock());
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-      if (isSetTreeLock()) {
-        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.treeLock, other.treeLock);
-        if (lastComparison != 0) {
-          return lastComparison;
-        }
-      }
-      lastComparison = java.lang.Boolean.compare(isSetNoteIds(), other.isSetNoteIds());
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-      if (isSetNoteIds()) {
-        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.noteIds, other.noteIds);
-        if (lastComparison != 0) {
-          return lastComparison;
-        }
-      }
-      return 0;
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    @Override
-    public _Fields fieldForId(int fieldId) {
-      return _Fields.findByThriftId(fieldId);
-    }
-
-    @Override
-    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
-      scheme(iprot).read(iprot, this);
-    }
-
-    @Override
-    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
-      scheme(oprot).write(oprot, this);
-    }
-
-    @Override
-    public java.lang.String toString() {
-      java.lang.StringBuilder sb = new java.lang.StringBuilder("lockPaths_args(");
-      boolean first = true;
-
-      sb.append("treeLock:");
-      sb.append(this.treeLock);
-      first = false;
-      if (!first) sb.append(", ");
-      sb.append("noteIds:");
-      if (this.noteIds == null) {
-        sb.append("null");
-      } else {
-        sb.append(this.noteIds);
-      }
-      first = false;
-      sb.append(")");
-      return sb.toString();
-    }
-
-    public void validate() throws org.apache.thrift.TException {
-      // check for required fields
-      // check for sub-struct validity
-    }
-
-    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
-      try {
-        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
-      } catch (org.apache.thrift.TException te) {
-        throw new java.io.IOException(te);
-      }
-    }
-
-    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
-      try {
-        // it doesn't seem like you should have to do this, but java serialization is wacky, and doesn't call the default constructor.
-        __isset_bitfield = 0;
-        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
-      } catch (org.apache.thrift.TException te) {
-        throw new java.io.IOException(te);
-      }
-    }
-
-    private static class lockPaths_argsStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
-      @Override
-      public lockPaths_argsStandardScheme getScheme() {
-        return new lockPaths_argsStandardScheme();
-      }
-    }
-
-    private static class lockPaths_argsStandardScheme extends org.apache.thrift.scheme.StandardScheme<lockPaths_args> {
-
-      @Override
-      public void read(org.apache.thrift.protocol.TProtocol iprot, lockPaths_args struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TField schemeField;
-        iprot.readStructBegin();
-        while (true)
-        {
-          schemeField = iprot.readFieldBegin();
-          if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
-            break;
-          }
-          switch (schemeField.id) {
-            case 1: // TREE_LOCK
-              if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
-                struct.treeLock = iprot.readI64();
-                struct.setTreeLockIsSet(true);
-              } else { 
-                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-              }
-              break;
-            case 2: // NOTE_IDS
-              if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
-                {
-                  org.apache.thrift.protocol.TList _list44 = iprot.readListBegin();
-                  struct.noteIds = new java.util.ArrayList<java.lang.String>(_list44.size);
-                  @org.apache.thrift.annotation.Nullable java.lang.String _elem45;
-                  for (int _i46 = 0; _i46 < _list44.size; ++_i46)
-                  {
-                    _elem45 = iprot.readString();
-                    struct.noteIds.add(_elem45);
-                  }
-                  iprot.readListEnd();
-                }
-                struct.setNoteIdsIsSet(true);
-              } else { 
-                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-              }
-              break;
-            default:
-              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-          }
-          iprot.readFieldEnd();
-        }
-        iprot.readStructEnd();
-
-        // check for required fields of primitive type, which can't be checked in the validate method
-        struct.validate();
-      }
-
-      @Override
-      public void write(org.apache.thrift.protocol.TProtocol oprot, lockPaths_args struct) throws org.apache.thrift.TException {
-        struct.validate();
-
-        oprot.writeStructBegin(STRUCT_DESC);
-        oprot.writeFieldBegin(TREE_LOCK_FIELD_DESC);
-        oprot.writeI64(struct.treeLock);
-        oprot.writeFieldEnd();
-        if (struct.noteIds != null) {
-          oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
-          {
-            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-            for (java.lang.String _iter47 : struct.noteIds)
-            {
-              oprot.writeString(_iter47);
-            }
-            oprot.writeListEnd();
-          }
-          oprot.writeFieldEnd();
-        }
-        oprot.writeFieldStop();
-        oprot.writeStructEnd();
-      }
-
-    }
-
-    private static class lockPaths_argsTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
-      @Override
-      public lockPaths_argsTupleScheme getScheme() {
-        return new lockPaths_argsTupleScheme();
-      }
-    }
-
-    private static class lockPaths_argsTupleScheme extends org.apache.thrift.scheme.TupleScheme<lockPaths_args> {
-
-      @Override
-      public void write(org.apache.thrift.protocol.TProtocol prot, lockPaths_args struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet optionals = new java.util.BitSet();
-        if (struct.isSetTreeLock()) {
-          optionals.set(0);
-        }
-        if (struct.isSetNoteIds()) {
-          optionals.set(1);
-        }
-        oprot.writeBitSet(optionals, 2);
-        if (struct.isSetTreeLock()) {
-          oprot.writeI64(struct.treeLock);
-        }
-        if (struct.isSetNoteIds()) {
-          {
-            oprot.writeI32(struct.noteIds.size());
-            for (java.lang.String _iter48 : struct.noteIds)
-            {
-              oprot.writeString(_iter48);
-            }
-          }
-        }
-      }
-
-      @Override
-      public void read(org.apache.thrift.protocol.TProtocol prot, lockPaths_args struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(2);
-        if (incoming.get(0)) {
-          struct.treeLock = iprot.readI64();
-          struct.setTreeLockIsSet(true);
-        }
-        if (incoming.get(1)) {
-          {
-            org.apache.thrift.protocol.TList _list49 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.noteIds = new java.util.ArrayList<java.lang.String>(_list49.size);
-            @org.apache.thrift.annotation.Nullable java.lang.String _elem50;
-            for (int _i51 = 0; _i51 < _list49.size; ++_i51)
-            {
-              _elem50 = iprot.readString();
-              struct.noteIds.add(_elem50);
-            }
-          }
-          struct.setNoteIdsIsSet(true);
-        }
-      }
-    }
-
-    private static <S extends org.apache.thrift.scheme.IScheme> S scheme(org.apache.thrift.protocol.TProtocol proto) {
-      return (org.apache.thrift.scheme.StandardScheme.class.equals(proto.getScheme()) ? STANDARD_SCHEME_FACTORY : TUPLE_SCHEME_FACTORY).getScheme();
-    }
-  }
-
-  @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
-  public static class lockPaths_result implements org.apache.thrift.TBase<lockPaths_result, lockPaths_result._Fields>, java.io.Serializable, Cloneable, Comparable<lockPaths_result>   {
-    private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("lockPaths_result");
-
-    private static final org.apache.thrift.protocol.TField UNAVAILABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("unavailable", org.apache.thrift.protocol.TType.STRUCT, (short)1);
-
-    private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new lockPaths_resultStandardSchemeFactory();
-    private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new lockPaths_resultTupleSchemeFactory();
-
-    private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable; // required
-
-    /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
-    public enum _Fields implements org.apache.thrift.TFieldIdEnum {
-      UNAVAILABLE((short)1, "unavailable");
-
-      private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
-
-      static {
-        for (_Fields field : java.util.EnumSet.allOf(_Fields.class)) {
-          byName.put(field.getFieldName(), field);
-        }
-      }
-
-      /**
-       * Find the _Fields constant that matches fieldId, or null if its not found.
-       */
-      @org.apache.thrift.annotation.Nullable
-      public static _Fields findByThriftId(int fieldId) {
-        switch(fieldId) {
-          case 1: // UNAVAILABLE
-            return UNAVAILABLE;
-          default:
-            return null;
-        }
-      }
-
-      /**
-       * Find the _Fields constant that matches fieldId, throwing an exception
-       * if it is not found.
-       */
-      public static _Fields findByThriftIdOrThrow(int fieldId) {
-        _Fields fields = findByThriftId(fieldId);
-        if (fields == null) throw new java.lang.IllegalArgumentException("Field " + fieldId + " doesn't exist!");
-        return fields;
-      }
-
-      /**
-       * Find the _Fields constant that matches name, or null if its not found.
-       */
-      @org.apache.thrift.annotation.Nullable
-      public static _Fields findByName(java.lang.String name) {
-        return byName.get(name);
-      }
-
-      private final short _thriftId;
-      private final java.lang.String _fieldName;
-
-      _Fields(short thriftId, java.lang.String fieldName) {
-        _thriftId = thriftId;
-        _fieldName = fieldName;
-      }
-
-      @Override
-      public short getThriftFieldId() {
-        return _thriftId;
-      }
-
-      @Override
-      public java.lang.String getFieldName() {
-        return _fieldName;
-      }
-    }
-
-    // isset id assignments
-    public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
-    static {
-      java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
-      tmpMap.put(_Fields.UNAVAILABLE, new org.apache.thrift.meta_data.FieldMetaData("unavailable", org.apache.thrift.TFieldRequirementType.DEFAULT, 
-          new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.rpc.wire.UnavailableException.class)));
-      metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
-      org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(lockPaths_result.class, metaDataMap);
-    }
-
-    public lockPaths_result() {
-    }
-
-    public lockPaths_result(
-      org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable)
-    {
-      this();
-      this.unavailable = unavailable;
-    }
-
-    /**
-     * Performs a deep copy on <i>other</i>.
-     */
-    public lockPaths_result(lockPaths_result other) {
-      if (other.isSetUnavailable()) {
-        this.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException(other.unavailable);
-      }
-    }
-
-    @Override
-    public lockPaths_result deepCopy() {
-      return new lockPaths_result(this);
-    }
-
-    @Override
-    public void clear() {
-      this.unavailable = null;
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    public org.apache.zeppelin.clustering.rpc.wire.UnavailableException getUnavailable() {
-      return this.unavailable;
-    }
-
-    public lockPaths_result setUnavailable(@org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
-      this.unavailable = unavailable;
-      return this;
-    }
-
-    public void unsetUnavailable() {
-      this.unavailable = null;
-    }
-
-    /** Returns true if field unavailable is set (has been assigned a value) and false otherwise */
-    public boolean isSetUnavailable() {
-      return this.unavailable != null;
-    }
-
-    public void setUnavailableIsSet(boolean value) {
-      if (!value) {
-        this.unavailable = null;
-      }
-    }
-
-    @Override
-    public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
-      switch (field) {
-      case UNAVAILABLE:
-        if (value == null) {
-          unsetUnavailable();
-        } else {
-          setUnavailable((org.apache.zeppelin.clustering.rpc.wire.UnavailableException)value);
-        }
-        break;
-
-      }
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    @Override
-    public java.lang.Object getFieldValue(_Fields field) {
-      switch (field) {
-      case UNAVAILABLE:
-        return getUnavailable();
-
-      }
-      throw new java.lang.IllegalStateException();
-    }
-
-    /** Returns true if field corresponding to fieldID is set (has been assigned a value) and false otherwise */
-    @Override
-    public boolean isSet(_Fields field) {
-      if (field == null) {
-        throw new java.lang.IllegalArgumentException();
-      }
-
-      switch (field) {
-      case UNAVAILABLE:
-        return isSetUnavailable();
-      }
-      throw new java.lang.IllegalStateException();
-    }
-
-    @Override
-    public boolean equals(java.lang.Object that) {
-      if (that instanceof lockPaths_result)
-        return this.equals((lockPaths_result)that);
-      return false;
-    }
-
-    public boolean equals(lockPaths_result that) {
-      if (that == null)
-        return false;
-      if (this == that)
-        return true;
-
-      boolean this_present_unavailable = true && this.isSetUnavailable();
-      boolean that_present_unavailable = true && that.isSetUnavailable();
-      if (this_present_unavailable || that_present_unavailable) {
-        if (!(this_present_unavailable && that_present_unavailable))
-          return false;
-        if (!this.unavailable.equals(that.unavailable))
-          return false;
-      }
-
-      return true;
-    }
-
-    @Override
-    public int hashCode() {
-      int hashCode = 1;
-
-      hashCode = hashCode * 8191 + ((isSetUnavailable()) ? 131071 : 524287);
-      if (isSetUnavailable())
-        hashCode = hashCode * 8191 + unavailable.hashCode();
-
-      return hashCode;
-    }
-
-    @Override
-    public int compareTo(lockPaths_result other) {
-      if (!getClass().equals(other.getClass())) {
-        return getClass().getName().compareTo(other.getClass().getName());
-      }
-
-      int lastComparison = 0;
-
-      lastComparison = java.lang.Boolean.compare(isSetUnavailable(), other.isSetUnavailable());
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-      if (isSetUnavailable()) {
-        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.unavailable, other.unavailable);
-        if (lastComparison != 0) {
-          return lastComparison;
-        }
-      }
-      return 0;
-    }
-
-    @org.apache.thrift.annotation.Nullable
-    @Override
-    public _Fields fieldForId(int fieldId) {
-      return _Fields.findByThriftId(fieldId);
-    }
-
-    @Override
-    public void read(org.apache.thrift.protocol.TProtocol iprot) throws org.apache.thrift.TException {
-      scheme(iprot).read(iprot, this);
-    }
-
-    public void write(org.apache.thrift.protocol.TProtocol oprot) throws org.apache.thrift.TException {
-      scheme(oprot).write(oprot, this);
-      }
-
-    @Override
-    public java.lang.String toString() {
-      java.lang.StringBuilder sb = new java.lang.StringBuilder("lockPaths_result(");
-      boolean first = true;
-
-      sb.append("unavailable:");
-      if (this.unavailable == null) {
-        sb.append("null");
-      } else {
-        sb.append(this.unavailable);
-      }
-      first = false;
-      sb.append(")");
-      return sb.toString();
-    }
-
-    public void validate() throws org.apache.thrift.TException {
-      // check for required fields
-      // check for sub-struct validity
-    }
-
-    private void writeObject(java.io.ObjectOutputStream out) throws java.io.IOException {
-      try {
-        write(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(out)));
-      } catch (org.apache.thrift.TException te) {
-        throw new java.io.IOException(te);
-      }
-    }
-
-    private void readObject(java.io.ObjectInputStream in) throws java.io.IOException, java.lang.ClassNotFoundException {
-      try {
-        read(new org.apache.thrift.protocol.TCompactProtocol(new org.apache.thrift.transport.TIOStreamTransport(in)));
-      } catch (org.apache.thrift.TException te) {
-        throw new java.io.IOException(te);
-      }
-    }
-
-    private static class lockPaths_resultStandardSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
-      @Override
-      public lockPaths_resultStandardScheme getScheme() {
-        return new lockPaths_resultStandardScheme();
-      }
-    }
-
-    private static class lockPaths_resultStandardScheme extends org.apache.thrift.scheme.StandardScheme<lockPaths_result> {
-
-      @Override
-      public void read(org.apache.thrift.protocol.TProtocol iprot, lockPaths_result struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TField schemeField;
-        iprot.readStructBegin();
-        while (true)
-        {
-          schemeField = iprot.readFieldBegin();
-          if (schemeField.type == org.apache.thrift.protocol.TType.STOP) { 
-            break;
-          }
-          switch (schemeField.id) {
-            case 1: // UNAVAILABLE
-              if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
-                struct.unavailable = new org.apache.zeppelin.clustering.rpc.wire.UnavailableException();
-                struct.unavailable.read(iprot);
-                struct.setUnavailableIsSet(true);
-              } else { 
-                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-              }
-              break;
-            default:
-              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-          }
-          iprot.readFieldEnd();
-        }
-        iprot.readStructEnd();
-
-        // check for required fields of primitive type, which can't be checked in the validate method
-        struct.validate();
-      }
-
-      @Override
-      public void write(org.apache.thrift.protocol.TProtocol oprot, lockPaths_result struct) throws org.apache.thrift.TException {
-        struct.validate();
-
-        oprot.writeStructBegin(STRUCT_DESC);
-        if (struct.unavailable != null) {
-          oprot.writeFieldBegin(UNAVAILABLE_FIELD_DESC);
-          struct.unavailable.write(oprot);
-          oprot.writeFieldEnd();
-        }
-        oprot.writeFieldStop();
-        oprot.writeStructEnd();
-      }
-
-    }
-
-    private static class lockPaths_resultTupleSchemeFactory implements org.apache.thrift.scheme.SchemeFactory {
-      @Override
-      public lockPaths_resultTupleScheme getScheme() {
-        return new lockPaths_resultTupleScheme();
-      }
-    }
-
-    private static class lockPaths_resultTupleScheme extends org.apache.thrift.scheme.TupleScheme<lockPaths_result> {
-
-      @Override
-      public void write(org.apache.thrift.protocol.TProtocol prot, lockPaths_result struct) throws org.apache.thrift.TException {
-        org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet optionals = new java.util.BitSet();
-        if (struct.isSetUnavailable()) {
-          optionals.set(0);
-        }
-        oprot.writeBitSet(optionals, 1);
-        if (struct.isSetUnavailable()) {
-          struct.unavailable.write(oprot);
-        }
-      }
-
-      @Override
-      public void read(org.apache.thrift.protocol.TProtocol prot, lockPaths_result struct) throws org.apache.thrift.TException {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
@@ -18305,14 +17207,14 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<SearchHit>(_list52.size);
-                  @org.apache.thrift.annotation.Nullable SearchHit _elem53;
-                  for (int _i54 = 0; _i54 < _list52.size; ++_i54)
+                  org.apache.thrift.protocol.TList _list44 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<SearchHit>(_list44.size);
+                  @org.apache.thrift.annotation.Nullable SearchHit _elem45;
+                  for (int _i46 = 0; _i46 < _list44.size; ++_i46)
                   {
-                    _elem53 = new SearchHit();
-                    _elem53.read(iprot);
-                    struct.success.add(_elem53);
+                    _elem45 = new SearchHit();
+                    _elem45.read(iprot);
+                    struct.success.add(_elem45);
                   }
                   iprot.readListEnd();
                 }
@@ -18350,9 +17252,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.success.size()));
-            for (SearchHit _iter55 : struct.success)
+            for (SearchHit _iter47 : struct.success)
             {
-              _iter55.write(oprot);
+              _iter47.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -18392,9 +17294,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (SearchHit _iter56 : struct.success)
+            for (SearchHit _iter48 : struct.success)
             {
-              _iter56.write(oprot);
+              _iter48.write(oprot);
             }
           }
         }
@@ -18409,14 +17311,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.success = new java.util.ArrayList<SearchHit>(_list57.size);
-            @org.apache.thrift.annotation.Nullable SearchHit _elem58;
-            for (int _i59 = 0; _i59 < _list57.size; ++_i59)
+            org.apache.thrift.protocol.TList _list49 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.success = new java.util.ArrayList<SearchHit>(_list49.size);
+            @org.apache.thrift.annotation.Nullable SearchHit _elem50;
+            for (int _i51 = 0; _i51 < _list49.size; ++_i51)
             {
-              _elem58 = new SearchHit();
-              _elem58.read(iprot);
-              struct.success.add(_elem58);
+              _elem50 = new SearchHit();
+              _elem50.read(iprot);
+              struct.success.add(_elem50);
             }
           }
           struct.setSuccessIsSet(true);
@@ -19635,14 +18537,14 @@ public class ClusterService {
             case 1: // CALLS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
-                  struct.calls = new java.util.ArrayList<SegmentCall>(_list60.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
-                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
+                  org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
+                  struct.calls = new java.util.ArrayList<SegmentCall>(_list52.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem53;
+                  for (int _i54 = 0; _i54 < _list52.size; ++_i54)
                   {
-                    _elem61 = new SegmentCall();
-                    _elem61.read(iprot);
-                    struct.calls.add(_elem61);
+                    _elem53 = new SegmentCall();
+                    _elem53.read(iprot);
+                    struct.calls.add(_elem53);
                   }
                   iprot.readListEnd();
                 }
@@ -19671,9 +18573,9 @@ public class ClusterService {
           oprot.writeFieldBegin(CALLS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.calls.size()));
-            for (SegmentCall _iter63 : struct.calls)
+            for (SegmentCall _iter55 : struct.calls)
             {
-              _iter63.write(oprot);
+              _iter55.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -19705,9 +18607,9 @@ public class ClusterService {
         if (struct.isSetCalls()) {
           {
             oprot.writeI32(struct.calls.size());
-            for (SegmentCall _iter64 : struct.calls)
+            for (SegmentCall _iter56 : struct.calls)
             {
-              _iter64.write(oprot);
+              _iter56.write(oprot);
             }
           }
         }
@@ -19719,14 +18621,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.calls = new java.util.ArrayList<SegmentCall>(_list65.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
-            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
+            org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.calls = new java.util.ArrayList<SegmentCall>(_list57.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem58;
+            for (int _i59 = 0; _i59 < _list57.size; ++_i59)
             {
-              _elem66 = new SegmentCall();
-              _elem66.read(iprot);
-              struct.calls.add(_elem66);
+              _elem58 = new SegmentCall();
+              _elem58.read(iprot);
+              struct.calls.add(_elem58);
             }
           }
           struct.setCallsIsSet(true);
@@ -21750,14 +20652,14 @@ public class ClusterService {
             case 1: // SEGMENTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
-                  struct.segments = new java.util.ArrayList<SegmentCall>(_list68.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem69;
-                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
+                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
+                  struct.segments = new java.util.ArrayList<SegmentCall>(_list60.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
+                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
                   {
-                    _elem69 = new SegmentCall();
-                    _elem69.read(iprot);
-                    struct.segments.add(_elem69);
+                    _elem61 = new SegmentCall();
+                    _elem61.read(iprot);
+                    struct.segments.add(_elem61);
                   }
                   iprot.readListEnd();
                 }
@@ -21786,9 +20688,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SEGMENTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.segments.size()));
-            for (SegmentCall _iter71 : struct.segments)
+            for (SegmentCall _iter63 : struct.segments)
             {
-              _iter71.write(oprot);
+              _iter63.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -21820,9 +20722,9 @@ public class ClusterService {
         if (struct.isSetSegments()) {
           {
             oprot.writeI32(struct.segments.size());
-            for (SegmentCall _iter72 : struct.segments)
+            for (SegmentCall _iter64 : struct.segments)
             {
-              _iter72.write(oprot);
+              _iter64.write(oprot);
             }
           }
         }
@@ -21834,14 +20736,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.segments = new java.util.ArrayList<SegmentCall>(_list73.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem74;
-            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
+            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.segments = new java.util.ArrayList<SegmentCall>(_list65.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
+            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
             {
-              _elem74 = new SegmentCall();
-              _elem74.read(iprot);
-              struct.segments.add(_elem74);
+              _elem66 = new SegmentCall();
+              _elem66.read(iprot);
+              struct.segments.add(_elem66);
             }
           }
           struct.setSegmentsIsSet(true);
@@ -22344,13 +21246,13 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list76 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list76.size);
-                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem77;
-                  for (int _i78 = 0; _i78 < _list76.size; ++_i78)
+                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list68.size);
+                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem69;
+                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
                   {
-                    _elem77 = iprot.readBinary();
-                    struct.success.add(_elem77);
+                    _elem69 = iprot.readBinary();
+                    struct.success.add(_elem69);
                   }
                   iprot.readListEnd();
                 }
@@ -22397,9 +21299,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.success.size()));
-            for (java.nio.ByteBuffer _iter79 : struct.success)
+            for (java.nio.ByteBuffer _iter71 : struct.success)
             {
-              oprot.writeBinary(_iter79);
+              oprot.writeBinary(_iter71);
             }
             oprot.writeListEnd();
           }
@@ -22447,9 +21349,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (java.nio.ByteBuffer _iter80 : struct.success)
+            for (java.nio.ByteBuffer _iter72 : struct.success)
             {
-              oprot.writeBinary(_iter80);
+              oprot.writeBinary(_iter72);
             }
           }
         }
@@ -22467,13 +21369,13 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(3);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list81 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list81.size);
-            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem82;
-            for (int _i83 = 0; _i83 < _list81.size; ++_i83)
+            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list73.size);
+            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem74;
+            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
             {
-              _elem82 = iprot.readBinary();
-              struct.success.add(_elem82);
+              _elem74 = iprot.readBinary();
+              struct.success.add(_elem74);
             }
           }
           struct.setSuccessIsSet(true);

@@ -38,7 +38,7 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
      */
     TIME_ZONE((short)3, "timeZone"),
     /**
-     * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+     * The time for schedules. Without one: 0.
      */
     SCHEDULE_MILLIS((short)20, "scheduleMillis");
 
@@ -257,14 +257,14 @@ public class HeartbeatReply implements org.apache.thrift.TBase<HeartbeatReply, H
   }
 
   /**
-   * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+   * The time for schedules. Without one: 0.
    */
   public long getScheduleMillis() {
     return this.scheduleMillis;
   }
 
   /**
-   * The time for schedules. Without one: 0, or absent while older servers may report no clock.
+   * The time for schedules. Without one: 0.
    */
   public HeartbeatReply setScheduleMillis(long scheduleMillis) {
     this.scheduleMillis = scheduleMillis;

@@ -148,7 +148,6 @@ public final class MetadataServer implements AutoCloseable {
             unavailability,
             appliedState,
             writes,
-            new FormatGate(appliedState, reads::current, settings.requestTimeoutMillis() / 2),
             reads,
             router,
             () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads));

@@ -9,7 +9,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
@@ -49,11 +48,6 @@ final class ProposalAdmission {
     RequestGroup.requireSound(requests);
     for (Request request : requests) {
       request.getCommands().forEach(command -> admit(command, agreed));
-      request.setCommands(FirstFormat.fit(request.getCommands(), state));
-    }
-    if (FirstFormat.applies(state)) {
-      // A request that has lost all its commands cannot share a log entry.
-      RequestGroup.requireSound(requests);
     }
     return requests;
   }
@@ -62,11 +56,11 @@ final class ProposalAdmission {
     if (CommandCheck.format(command) > agreed.number()) {
       // A server that supports only the present format would stop at the command.
       throw new MetadataException(
-          CommandCheck.format(command) >= Format.TREE
-              ? FirstFormat.OBSTACLE
-              : "notes cannot be kept on the disks of the servers yet: this needs"
-                  + " zeppelin.cluster.notes.storage=own on all servers, which must have been online at"
-                  + " the same time once");
+          "this needs format "
+              + CommandCheck.format(command)
+              + " of the metadata, but the cluster has "
+              + agreed.number()
+              + ". Upgrade zeppelin-cluster on all servers, and start or remove the members that are down");
     }
     if (command.isSetRaiseFormat()) {
       RaiseFormatCommand raise = command.getRaiseFormat();

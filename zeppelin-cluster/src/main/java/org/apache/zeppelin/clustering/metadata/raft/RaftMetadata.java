@@ -35,7 +35,7 @@ public final class RaftMetadata implements Metadata {
   private final Unavailability unavailability;
   private final AppliedState appliedState;
   private final Writes writes;
-  private final FormatGate gate;
+
   private final Reads reads;
   private final LeaderRouter router;
   private final Supplier<Optional<LeaderAnswers>> here;
@@ -50,7 +50,6 @@ public final class RaftMetadata implements Metadata {
       Unavailability unavailability,
       AppliedState appliedState,
       Writes writes,
-      FormatGate gate,
       Reads reads,
       LeaderRouter router,
       Supplier<Optional<LeaderAnswers>> here) {
@@ -59,7 +58,7 @@ public final class RaftMetadata implements Metadata {
     this.unavailability = unavailability;
     this.appliedState = appliedState;
     this.writes = writes;
-    this.gate = gate;
+
     this.reads = reads;
     this.router = router;
     this.here = here;
@@ -82,7 +81,7 @@ public final class RaftMetadata implements Metadata {
 
   @Override
   public CompletableFuture<Result> commit(List<Command> commands) {
-    return measured(() -> gate.commit(commands, writes::commit));
+    return measured(() -> writes.commit(commands));
   }
 
   /**
@@ -90,7 +89,7 @@ public final class RaftMetadata implements Metadata {
    * the same id and commands: they are applied only once.
    */
   public CompletableFuture<Result> commit(RequestId id, List<Command> commands) {
-    return measured(() -> gate.commit(commands, fitting -> writes.commit(id, fitting)));
+    return measured(() -> writes.commit(id, commands));
   }
 
   private CompletableFuture<Result> measured(Supplier<CompletableFuture<Result>> commit) {

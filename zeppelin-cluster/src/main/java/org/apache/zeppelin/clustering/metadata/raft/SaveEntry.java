@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -30,8 +29,7 @@ final class SaveEntry implements MetadataListener {
 
   /**
    * Returns the servers that need the entry at once; empty for any other entry. These are owners of
-   * runs, which read credentials at its index, and owners of an earlier release, which read their
-   * notes without waiting for the last save.
+   * runs, which read credentials at its index.
    *
    * @param state after the entry
    */
@@ -41,9 +39,9 @@ final class SaveEntry implements MetadataListener {
     if (entry.more || entry.saved.isEmpty() || !entry.saved.containsAll(entry.moved)) {
       return Optional.empty();
     }
-    Set<String> awaited = state.format().number() < Format.TREE ? entry.saved : entry.moved;
+
     return Optional.of(
-        awaited.stream()
+        entry.moved.stream()
             .flatMap(noteId -> state.get(Keys.note(noteId)).stream())
             .map(claim -> claim.getValue().getNote().getOwner())
             .collect(Collectors.toSet()));

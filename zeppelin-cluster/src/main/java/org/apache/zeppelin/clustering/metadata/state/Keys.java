@@ -158,7 +158,7 @@ public final class Keys {
     return FILE_PREFIX + noteId;
   }
 
-  /** Returns the lowest {@link Format} whose log may have the key; see {@link FirstFormat}. */
+  /** Returns the lowest {@link Format} whose log may have the key. */
   static int format(String key) {
     if (LockRecords.TO_LOCK.translates(key)
         || key.startsWith(PARAGRAPH_USERS_PREFIX)

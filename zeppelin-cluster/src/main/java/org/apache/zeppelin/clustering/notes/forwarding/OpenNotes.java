@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -11,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -478,14 +476,6 @@ public final class OpenNotes implements AutoCloseable {
         notes.followed(index);
       } catch (MetadataException e) {
         throw new UnavailableException(e.getMessage());
-      }
-    }
-
-    /** A server of an earlier release must not move a file that this server may be writing. */
-    @Override
-    public void lockPaths(long treeLock, List<String> noteIds) throws UnavailableException {
-      if (!Format.hasOwnNotes(metadata.local().format().number())) {
-        throw new UnavailableException(self + " lets its notes move when all servers are upgraded");
       }
     }
 

@@ -11,12 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -42,9 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class ClusterTree {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterTree.class);
-
-  /** A new cluster raises its format after the first heartbeats of all servers. */
-  private static final long FORMAT_WAIT_MILLIS = 4_000;
 
   private static final long LISTING_WAIT_MILLIS = 10_000;
   private static final long POLL_MILLIS = 50;
@@ -212,10 +207,7 @@ public final class ClusterTree {
   private String session() throws IOException {
     try {
       String session = servers.requireSession(SESSION_WAIT_MILLIS);
-      await(
-          () -> metadata.local().format().number() >= Format.TREE,
-          FORMAT_WAIT_MILLIS,
-          FirstFormat.OBSTACLE + ". Notes can be edited and run meanwhile");
+
       await(
           () -> follower.hasTree(metadata.local()),
           LISTING_WAIT_MILLIS,

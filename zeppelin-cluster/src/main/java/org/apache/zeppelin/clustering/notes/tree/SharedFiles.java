@@ -111,7 +111,7 @@ public final class SharedFiles implements MetadataListener {
     synchronized (locks.of(noteId)) {
       MetadataView view = metadata.local();
       if (!follower.hasTree(view)) {
-        return action.at(listing.find(noteId));
+        return action.at(follower.path(noteId));
       }
       while (view.get(Keys.file(noteId)).isPresent()) {
         try {
@@ -153,7 +153,7 @@ public final class SharedFiles implements MetadataListener {
   public Optional<String> find(String noteId) throws IOException {
     MetadataView view = metadata.local();
     if (!follower.hasTree(view)) {
-      return listing.find(noteId);
+      return follower.path(noteId);
     }
     Optional<String> path = view.notes().path(noteId);
     Optional<FileStore.Move> behind = path.flatMap(present -> pending(view, noteId));

@@ -4,10 +4,8 @@ package org.apache.zeppelin.clustering.notes.tree;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -16,15 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -34,7 +27,6 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.notes.ProbeNote;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
@@ -43,19 +35,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the files that others have added to a shared storage, moved or deleted there into the
  * tree. It lists the storage without a lock, so each command is conditional on the entry that it
- * has read. The first listing in format 4 creates the tree.
- *
- * <p>Before that, servers of earlier releases change the storage themselves, and this server's list
- * of notes is its last listing. Any thread may call.
+ * has read. The first listing creates the tree. Any thread may call.
  */
-public final class StorageListing implements MetadataListener {
+public final class StorageListing {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StorageListing.class);
 
   /** Leaves room in the smallest message that the settings allow. */
   private static final int REQUEST_BYTES = 48 << 10;
-
-  private static final long PAUSE_MILLIS = 50;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -63,12 +50,6 @@ public final class StorageListing implements MetadataListener {
   private final StorageFence fence;
   private final FileStore store;
   private final FirstPermissions permissions;
-
-  /** Earlier releases publish a new note before they write its file, so one listing is too few. */
-  private final AtomicInteger listingsDue = new AtomicInteger();
-
-  /** Ids that the last listing lacked. Zeppelin asks for a removed note once for each paragraph. */
-  private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
   /** Commits permissions for notes that have none. */
   @FunctionalInterface
@@ -103,10 +84,7 @@ public final class StorageListing implements MetadataListener {
    */
   public synchronized Set<String> reload() throws IOException {
     String session = servers.requireSession();
-    if (metadata.local().format().number() < Format.TREE) {
-      show();
-      return Set.of();
-    }
+
     Set<String> added = new HashSet<>();
     while (!compare(session, added)) {
       LOGGER.debug("Another server has listed the storage meanwhile");
@@ -201,48 +179,5 @@ public final class StorageListing implements MetadataListener {
       order.addAll(Lists.reverse(List.copyOf(chain)));
     }
     return order;
-  }
-
-  /** Returns the path of a note's file while the metadata has no tree. */
-  public Optional<String> find(String noteId) throws IOException {
-    if (!missing.contains(noteId)
-        && follower.path(noteId).filter(path -> store.exists(noteId, path)).isEmpty()) {
-      show();
-      if (follower.path(noteId).isEmpty()) {
-        missing.add(noteId);
-      }
-    }
-    return follower.path(noteId);
-  }
-
-  /** Lists the storage if a server of an earlier release has changed it. Call this regularly. */
-  public void check() throws IOException {
-    if (listingsDue.get() > 0 && !follower.hasTree(metadata.local())) {
-      listingsDue.decrementAndGet();
-      show();
-    }
-  }
-
-  private synchronized void show() throws IOException {
-    Map<String, String> listing = new HashMap<>(store.list());
-    if (!listing.keySet().containsAll(follower.paths().keySet())) {
-      // Zeppelin deletes the file of a note before it renames the new one.
-      Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-      listing.putAll(store.list());
-    }
-    missing.clear();
-    follower.show(listing);
-  }
-
-  @Override
-  public void published(long index, String topic, byte[] payload) {
-    if (topic.equals(ProbeNote.TREE_TOPIC)) {
-      listingsDue.set(2);
-    }
-  }
-
-  @Override
-  public void skippedTo(long index) {
-    listingsDue.set(2);
   }
 }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.notes.tree;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -103,20 +102,6 @@ public final class TreeFollower implements MetadataListener {
       LOGGER.info("Tree of notes may be out of date reason={}", e.getMessage());
     }
     follow();
-  }
-
-  /** Makes the list equal to a listing of the storage, unless the metadata has the tree. */
-  synchronized void show(Map<String, String> listing) {
-    if (!hasTree(metadata.local())) {
-      local.apply(
-          Maps.toMap(
-              Sets.union(local.paths().keySet(), listing.keySet()),
-              noteId -> Optional.ofNullable(listing.get(noteId))));
-    }
-  }
-
-  Map<String, String> paths() {
-    return local.paths();
   }
 
   @Override

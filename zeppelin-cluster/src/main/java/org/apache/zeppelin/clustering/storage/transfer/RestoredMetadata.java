@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -62,9 +61,7 @@ public final class RestoredMetadata {
 
   private void commitLine(int number, Map<String, EntryValue> values) throws IOException {
     MetadataView view = metadata.latest();
-    if (view.format().number() < Format.RECORDS) {
-      throw new IOException("not all servers have this release of the module");
-    }
+
     String done =
         view.read(Keys.RESTORED, entry -> entry.getValue().getLock().getOwner()).orElse("0");
     if (number <= Integer.parseInt(done)) {

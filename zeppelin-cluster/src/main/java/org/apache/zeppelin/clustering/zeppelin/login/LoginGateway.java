@@ -169,15 +169,13 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       if (!logins.acceptsTicket(user.get(), shown.get(), use)) {
         return Optional.empty();
       }
-      if (use) {
-        logins.announce(user.get(), () -> roles(user.get()));
-      }
+
     } catch (MetadataException e) {
       checked.set(new Checked(null, null, e));
       throw e;
     }
     TicketContainer.Entry entry = entry(user.get());
-    checked.set(new Checked(logins.keyOfTicket(user.get(), shown.get()), entry, null));
+    checked.set(new Checked(logins.keyOfTicket(shown.get()), entry, null));
     return Optional.of(entry);
   }
 

@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -194,7 +193,7 @@ public final class NoteImport implements Runnable {
 
   /** Does what this server has to do next. Returns false if it has failed. */
   boolean attempt() {
-    if (servers.session().isEmpty() || metadata.local().format().number() < Format.TREE) {
+    if (servers.session().isEmpty()) {
       return true;
     }
     try {

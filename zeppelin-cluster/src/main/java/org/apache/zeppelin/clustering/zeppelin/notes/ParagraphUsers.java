@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -141,9 +140,7 @@ public final class ParagraphUsers {
     Optional<Entry> claim =
         view.get(Keys.note(noteId))
             .filter(entry -> entry.getValue().getNote().getOwner().equals(metadata.serverId()));
-    if (view.format().number() < Format.RECORDS
-        || claim.isEmpty()
-        || view.notes().path(noteId).isEmpty()) {
+    if (claim.isEmpty() || view.notes().path(noteId).isEmpty()) {
       return;
     }
     try {

@@ -31,7 +31,6 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.FirstFormat;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -472,10 +471,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   @Override
   public String seal(Map<String, Object> parameters) throws IOException {
-    if (services.metadata().local().format().number() < Format.RECORDS) {
-      // An owner of an earlier release would run the note without them.
-      throw new IOException("Cannot start a run with parameters: " + FirstFormat.OBSTACLE);
-    }
+
     RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
     store(new RunSetup.Parameters(parameters), setup);
     if (setup.tooLarge) {

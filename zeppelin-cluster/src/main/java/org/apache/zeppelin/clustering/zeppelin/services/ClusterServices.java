@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -37,6 +39,7 @@ import org.apache.zeppelin.clustering.rpc.TunnelClients;
 import org.apache.zeppelin.clustering.rpc.TunnelServer;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.servers.DrainFile;
+import org.apache.zeppelin.clustering.servers.FormatOffer;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ListedMembers;
 import org.apache.zeppelin.clustering.servers.LostServers;
@@ -130,12 +133,7 @@ public final class ClusterServices {
             .of(metadataServer::identity, metadataServer::accepts);
     this.clients = new RpcClients(settings.rpcClients(), sockets, System::nanoTime);
     this.directory =
-        new SharedDirectoryCheck(
-            metadata,
-            new Peers(metadata, clients),
-            settings.sharedDirectory(),
-            settings.directoryIsFirst(),
-            metadataServer::stepDown);
+        new SharedDirectoryCheck(metadata, settings.sharedDirectory(), metadataServer::stepDown);
     this.connector = tls.map(t -> connector(sockets));
     this.tunnels =
         connector.map(
@@ -167,10 +165,9 @@ public final class ClusterServices {
     return servers.unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed));
   }
 
-  /** A new cluster lists its shared storage first. An upgraded one serves its users meanwhile. */
+  /** A new cluster lists its shared storage first. */
   private boolean isListed() {
-    return metadata.local().version(Keys.STORAGE_LISTED) > 0
-        || (joined && !metadataServer.identity().isCreated());
+    return metadata.local().version(Keys.STORAGE_LISTED) > 0;
   }
 
   private ProcessConnector connector(RpcSockets sockets) {
@@ -190,7 +187,7 @@ public final class ClusterServices {
 
   /**
    * Starts the metadata, which other servers may need before this server is ready. Blocks until
-   * this server is a member of the cluster.
+   * this server is a member of a cluster with a present format.
    *
    * @param refuse ends the server if a problem is found after this method has returned
    * @return true if this server had no metadata
@@ -215,7 +212,8 @@ public final class ClusterServices {
       throw new IllegalStateException(e.getMessage(), e);
     }
     metadata.watch(timeline);
-    boolean first = MetadataServer.storedFormat(settings.metadata().storageDir()).isEmpty();
+    OptionalInt stored = MetadataServer.storedFormat(settings.metadata().storageDir());
+    boolean first = stored.isEmpty();
     if (first) {
       StorageChoice.begin(settings.storage());
     }
@@ -225,6 +223,14 @@ public final class ClusterServices {
     leader.start(metadata);
     try {
       metadataServer.awaitMember(LOGGER::warn);
+      if (stored.orElse(0) < Format.JOBS) {
+        new FormatOffer(metadata, settings.serverSettings().format(), release)
+            .await(() -> metadataServer.problem().isEmpty(), LOGGER::warn)
+            .ifPresent(
+                why -> {
+                  throw new StartRefusedException(why);
+                });
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
@@ -271,7 +277,7 @@ public final class ClusterServices {
   private void checkDirectory(Consumer<RuntimeException> refuse) {
     try {
       directory
-          .problem(() -> directoryChecked.complete(null))
+          .problem()
           .map(StartRefusedException::new)
           .ifPresentOrElse(refuse, () -> directoryChecked.complete(null));
     } catch (InterruptedException e) {
@@ -312,12 +318,9 @@ public final class ClusterServices {
     return settings;
   }
 
-  /**
-   * The release that calls to other servers name. Servers of format 1 refuse any other than their
-   * own, and later ones do not read it.
-   */
-  public String releaseInCalls() {
-    return "0.1.0-SNAPSHOT";
+  /** The release of this module. */
+  public String release() {
+    return release;
   }
 
   /** Differs in a cluster that was restored from a backup. */

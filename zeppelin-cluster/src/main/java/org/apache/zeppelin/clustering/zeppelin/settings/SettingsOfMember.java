@@ -42,7 +42,7 @@ public final class SettingsOfMember implements AutoCloseable {
     helium.read(Path.of(services.settings().zeppelin().getHeliumConfPath()));
     this.local = new ZeppelinSettings(settings, groups, zeppelin, older::stopOwn);
     this.shared = share(services, local, "interpreter.json");
-    // Separately, because only the packages wait for format 2.
+
     this.packages = share(services, helium, "helium.json");
     Map<String, Optional<String>> restored =
         RestoredSettings.read(Path.of(services.settings().zeppelin().getConfigFSDir(true)));

@@ -8,7 +8,6 @@ import static org.mockito.Mockito.when;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
@@ -36,15 +35,8 @@ public class SaveEntryTest {
   }
 
   @Test
-  public void anOwnerOfAnEarlierReleaseIsToldOfEachSave() {
-    when(state.format()).thenReturn(new Format(Format.OWN_NOTES, ""));
-
-    assertEquals(Optional.of(Set.of("owner")), owners(replaced(Keys.content("n"))));
-  }
-
-  @Test
   public void onlyASaveAndThePositionOfItsRunCanWait() {
-    when(state.format()).thenReturn(new Format(Format.UNDERSTOOD, ""));
+
     StateChange save = replaced(Keys.content("n"));
     String run = Keys.LOCK_PREFIX + "run/n";
     assertEquals(Optional.of(Set.of()), owners(save));

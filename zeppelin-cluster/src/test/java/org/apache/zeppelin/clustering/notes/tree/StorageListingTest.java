@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
-import org.apache.zeppelin.clustering.notes.ProbeNote;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
@@ -71,11 +70,7 @@ public class StorageListingTest {
             });
     when(store.exists(any(), any()))
         .thenAnswer(call -> call.getArgument(1).equals(files.get(call.<String>getArgument(0))));
-    start(Format.TREE);
-  }
-
-  private void start(int format) {
-    metadata = new InMemoryMetadata(format);
+    metadata = new InMemoryMetadata(Format.JOBS);
     Servers servers = mock(Servers.class);
     when(servers.id()).thenReturn(InMemoryMetadata.SERVER);
     when(servers.requireSession()).thenReturn(InMemoryMetadata.SESSION);
@@ -264,34 +259,6 @@ public class StorageListingTest {
     Files.move(root.resolve(StorageFence.DIRECTORY), root.resolve("elsewhere"));
     assertThrows(IOException.class, () -> reload(Map.of()));
     assertEquals(Map.of("1", "/x"), metadata.paths());
-  }
-
-  @Test
-  public void duringAnUpgradeTheListFollowsTheStorageWithoutCommands() throws IOException {
-    start(2);
-    long index = metadata.local().index();
-    reload(Map.of("1", "/x"));
-    assertEquals(files, list);
-
-    files.put("1", "/moved");
-    assertEquals(Optional.of("/moved"), listing.find("1"));
-
-    // Earlier releases publish a new note before they write its file.
-    listing.published(index, ProbeNote.TREE_TOPIC, new byte[0]);
-    listing.check();
-    files.put("2", "/new");
-    listing.check();
-    assertEquals(files, list);
-    assertEquals(index, metadata.local().index());
-  }
-
-  @Test
-  public void duringAnUpgradeANoteThatIsBeingSavedStaysInTheList() throws IOException {
-    start(2);
-    reload(Map.of("saved", "/x", "gone", "/y"));
-    duringListing.add(() -> files.put("saved", "/x"));
-    reload(Map.of());
-    assertEquals(Map.of("saved", "/x"), list);
   }
 
   @Test

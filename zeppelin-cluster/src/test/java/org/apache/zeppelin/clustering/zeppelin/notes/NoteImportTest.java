@@ -290,16 +290,6 @@ public class NoteImportTest {
     assertEquals(2, state.notes().size());
   }
 
-  /** The import needs the commands of the tree. */
-  @Test
-  public void nothingIsImportedBeforeAllServersAreUpgraded() throws IOException {
-    state = MetadataState.empty();
-    commit(List.of(Commands.raise(Format.OWN_NOTES, "test")));
-    toImport(Map.of(SERVER, 2));
-    assertTrue(create(SERVER, storage, notes, 0).attempt());
-    assertEquals(List.of(), steps);
-  }
-
   @Test
   public void theStorageGetsAllNotesForTheProgress() throws IOException {
     imports.attempt();

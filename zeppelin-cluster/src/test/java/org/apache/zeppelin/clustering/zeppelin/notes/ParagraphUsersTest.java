@@ -279,14 +279,6 @@ public class ParagraphUsersTest {
   }
 
   @Test
-  public void anEarlierFormatGetsNoEntry() throws IOException {
-    begin(Format.TREE);
-    save();
-
-    assertEquals(0, metadata.local().version(KEY));
-  }
-
-  @Test
   public void theEntryEndsWithItsNote() throws IOException {
     begin(Format.RECORDS);
     assertEquals("ann", userIn(save()));

@@ -110,7 +110,10 @@ public class ReleasedDataTest {
           List.of("ann", "anonymous"), permissions.get(0).getValue().getPermission().getReaders());
       assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
-      assertEquals(format, metadata.local().format().number());
+      assertEquals(
+          "lower formats are raised at the start",
+          format < Format.JOBS ? settings.serverSettings().format() : format,
+          metadata.local().format().number());
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
       }

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.servers;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.LeaderDuties;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
+import org.apache.zeppelin.clustering.servers.wire.Load;
+import org.junit.After;
+import org.junit.Test;
+import org.mockito.Mockito;
+
+/** Two members whose metadata has format 1. Server a:1 leads. */
+public class FormatOfferTest {
+
+  private final FakeCluster cluster = new FakeCluster("a:1", "b:1");
+  private final LeaderSessions leader =
+      new LeaderSessions(
+          new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1, Format.UNDERSTOOD),
+          (host, port) -> Probe.Outcome.SILENT);
+  private final Metadata second = cluster.join("b:1", Mockito.mock(LeaderDuties.class));
+
+  @After
+  public void stop() {
+    leader.close();
+    cluster.close();
+  }
+
+  private Metadata lead() {
+    Metadata first = cluster.join("a:1", leader);
+    cluster.elect("a:1");
+    leader.start(first);
+    return first;
+  }
+
+  private void leadWithAnEarlierRelease() {
+    LeaderDuties earlier =
+        Mockito.mock(
+            LeaderDuties.class,
+            call -> {
+              if (call.getMethod().getName().equals("answer")) {
+                throw new MetadataException(
+                    "The leader knows no topic '" + call.getArgument(0) + "'");
+              }
+              return null;
+            });
+    cluster.join("a:1", earlier);
+    cluster.elect("a:1");
+  }
+
+  /** Offers at most twice. */
+  private static Optional<String> offer(Metadata server, int format) throws InterruptedException {
+    AtomicInteger rounds = new AtomicInteger();
+    return new FormatOffer(server, format, "next")
+        .await(() -> rounds.incrementAndGet() < 3, told -> {});
+  }
+
+  @Test
+  public void theFormatIsRaisedToWhatAllSupportWhenAllHaveOffered() throws Exception {
+    assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
+    assertEquals(Format.FIRST, cluster.view().format());
+
+    assertEquals(Optional.empty(), offer(second, Format.JOBS));
+    assertEquals(Format.JOBS, cluster.view().format().number());
+    assertEquals("next", cluster.view().format().release());
+  }
+
+  @Test
+  public void aServerIsRefusedUnderALeaderOfAnEarlierRelease() throws Exception {
+    leadWithAnEarlierRelease();
+
+    assertTrue(
+        offer(second, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
+    assertEquals(0, cluster.commits());
+  }
+
+  @Test
+  public void aLeaderIsRefusedBesideAFollowerOfAnEarlierRelease() throws Exception {
+    Metadata first = lead();
+    leader.answer(
+        LeaderMessages.HEARTBEAT,
+        LeaderMessages.write(new Heartbeat("b:1", "s", new Load(1, 2, 3, 4), 1)));
+
+    assertTrue(
+        offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
+    assertEquals(0, cluster.commits());
+  }
+
+  @Test
+  public void aNewMemberJoinsUnderALeaderOfTheReleaseBefore() throws Exception {
+    leadWithAnEarlierRelease();
+    cluster.apply(List.of(Commands.raise(Format.JOBS, "0.2.0")));
+
+    assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
+  }
+
+  @Test
+  public void ownNotesAreNotRaisedToTheFormatOfASharedStorage() {
+    byte[] shared = (Format.JOBS + " a:1").getBytes(StandardCharsets.UTF_8);
+    Format own = new Format(Format.PATCHES, "0.1.0");
+
+    assertThrows(
+        MetadataException.class, () -> new FormatOffers().answer(shared, own, List.of("a:1")));
+  }
+}
