@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.simulation.Simulation.Outcome;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
-/** Runs the simulator. {@code docs/testing.md} describes its system properties. */
+/** Runs the simulator. {@code docs/trials.md} describes its system properties. */
 public class SimulationTest {
 
   private static final long SEED = Long.getLong("simulation.seed", 1);
