@@ -251,7 +251,7 @@ final class NoteHooks {
           made.in(index)
               .methodFrom(Hook.CONSTRUCTOR, "org.apache.zeppelin.conf.ZeppelinConfiguration")
               .advice("SearchHooks$Made"));
-      hooks.add(query.in(index).method("query", STRING).advice("SearchHooks$Query"));
+      hooks.add(query.in(index).methodFrom("query", STRING).advice("SearchHooks$Query"));
     }
     hooks.add(
         Hook.forPurpose("commit several changes of the search index together")

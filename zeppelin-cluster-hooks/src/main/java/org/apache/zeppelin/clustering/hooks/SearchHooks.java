@@ -2,8 +2,10 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.SearchService;
@@ -57,10 +59,18 @@ final class SearchHooks {
     @Advice.OnMethodExit
     static void exit(
         @Advice.Argument(0) String query,
+        @Advice.Argument(value = 1, optional = true) Predicate<String> readable,
         @Advice.Return(readOnly = false) List<Map<String, String>> found) {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
-        found = cluster.found(query, found);
+        List<Map<String, String>> all = cluster.found(query, found);
+        found = new ArrayList<>();
+        for (Map<String, String> hit : all) {
+          // A Zeppelin that passes the check of permissions does not filter the hits afterwards.
+          if (readable == null || readable.test(hit.get("id").split("/", 2)[0])) {
+            found.add(hit);
+          }
+        }
       }
     }
   }

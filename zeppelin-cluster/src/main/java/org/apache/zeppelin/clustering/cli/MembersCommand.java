@@ -100,7 +100,7 @@ final class MembersCommand implements Callable<Integer> {
 
     String line(int columns) {
       StringBuilder line = new StringBuilder("| `");
-      line.append(form.type().substring("org.apache.zeppelin.".length())).append("` | ");
+      line.append(form.type().replace("org.apache.zeppelin.", "")).append("` | ");
       line.append(form.member().isEmpty() ? "" : "`" + form.member() + "`").append(" | ");
       line.append(String.join("; ", purposes)).append(" |");
       for (int column = 0; column < columns; column++) {

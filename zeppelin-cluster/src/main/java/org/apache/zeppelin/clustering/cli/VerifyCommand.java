@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,7 +48,8 @@ final class VerifyCommand implements Callable<Integer> {
     if (!shown.isEmpty()) {
       out.print(table(shown));
     }
-    String release = "Zeppelin " + zeppelin.version() + " (" + zeppelin.release().line() + " line)";
+    String release =
+        "Zeppelin " + zeppelin.version() + " (" + Releases.line(zeppelin.version()) + " line)";
     out.println(
         Ansi.AUTO.string(
             missing.isEmpty()

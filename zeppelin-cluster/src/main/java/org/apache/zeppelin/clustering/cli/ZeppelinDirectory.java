@@ -16,8 +16,6 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
 import org.apache.zeppelin.clustering.zeppelin.check.Verification;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
-import org.apache.zeppelin.clustering.zeppelin.release.Releases;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 
 /** A Zeppelin installation on disk: an unpacked release or a built source tree. */
 final class ZeppelinDirectory {
@@ -103,6 +101,8 @@ final class ZeppelinDirectory {
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.getFileName().toString().endsWith(".jar"))
+          // Apache's archive of 0.11.1 has such files of macOS. They are no jars.
+          .filter(file -> !file.getFileName().toString().startsWith("._"))
           .filter(file -> !OTHERS.matcher(file.getFileName().toString()).matches())
           .sorted()
           .collect(Collectors.toList());
@@ -113,10 +113,6 @@ final class ZeppelinDirectory {
     return version;
   }
 
-  ZeppelinRelease release() {
-    return Releases.of(version);
-  }
-
   /**
    * Returns the members that the module uses, and whether this installation has them.
    *
@@ -124,7 +120,7 @@ final class ZeppelinDirectory {
    */
   List<ZeppelinUse> uses() throws IOException {
     try (ClassFileLocator files = files()) {
-      return Verification.of(release(), files);
+      return Verification.of(files);
     } catch (TypePool.Resolution.NoSuchTypeException e) {
       throw new IllegalStateException(
           e.getName()

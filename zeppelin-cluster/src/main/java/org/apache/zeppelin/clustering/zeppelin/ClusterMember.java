@@ -156,7 +156,7 @@ final class ClusterMember
                     .map(NotebookServer::getConnectionManager)
                     .map(Websockets::all)
                     .orElse(List.of()),
-            socket -> Websockets.pong(zeppelin, socket));
+            Websockets::pong);
     this.browsers =
         new Browsers(
             zeppelin,

@@ -31,7 +31,7 @@ public final class ZeppelinStarter implements ClusterStarter {
     if (!ClusterSettings.wanted(configuration)) {
       return Optional.empty();
     }
-    StartCheck.require(zeppelin, Releases.presentVersion(), getClass().getClassLoader());
+    StartCheck.require(Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);
     MenuEntry.add(configuration, settings.pageFailover());

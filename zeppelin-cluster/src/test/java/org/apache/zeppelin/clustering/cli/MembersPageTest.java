@@ -158,6 +158,13 @@ public class MembersPageTest {
   }
 
   @Test
+  public void verifyIgnoresTheFilesThatMacOsAddsToAnArchive() throws Exception {
+    Path home = home();
+    Files.writeString(home.resolve("lib/._zeppelin-server-" + VERSION + ".jar"), "Mac OS X");
+    assertEquals(0, run("verify", "-q", home.toString()));
+  }
+
+  @Test
   public void verifyAcceptsABuiltSourceTree() throws Exception {
     assertEquals(err.toString(), 0, run("verify", sources().toString()));
     assertTrue(lastLine(), lastLine().matches(ALL));

@@ -64,7 +64,7 @@ public class SharedStoragesTest {
     storages =
         new SharedStorages(
             ZeppelinConfiguration.create(),
-            Releases.of("0.10.0"),
+            Releases.present(),
             new JoinedMember(),
             new StorageFence(mock(Metadata.class)),
             mock(StorageWatch.class),
@@ -118,8 +118,7 @@ public class SharedStoragesTest {
     note.addParagraph(new Paragraph("p", note, null));
     note.setPersonalizedMode(true);
     note.getParagraph(0).getUserParagraph("ann").setText("secret");
-    NoteGateway hooks =
-        new NoteGateway(Releases.of("0.10.0"), new ThreadFlag(), new JoinedMember());
+    NoteGateway hooks = new NoteGateway(Releases.present(), new ThreadFlag(), new JoinedMember());
     String file = PersonalCopies.transfer(() -> hooks.serialized(note, note.toJson()));
     assertEquals("shown", hooks.serialized(note, "shown"));
 

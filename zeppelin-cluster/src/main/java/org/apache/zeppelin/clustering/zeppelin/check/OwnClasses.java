@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import net.bytebuddy.dynamic.ClassFileLocator;
-import org.apache.zeppelin.clustering.hooks.Hook;
-import org.apache.zeppelin.clustering.hooks.Hooks;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 
 /** Reads the module's own class files, starting from the classes that Zeppelin calls. */
 final class OwnClasses {
@@ -25,6 +22,9 @@ final class OwnClasses {
   private static final String SHADED = OWN + "shaded.";
   private static final String STARTER = OWN + "zeppelin.ZeppelinStarter";
 
+  /** Shiro creates it, because shiro.ini names it. */
+  private static final String SESSIONS = OWN + "login.ClusterSessionDAO";
+
   private OwnClasses() {}
 
   static boolean isOwn(String type) {
@@ -32,18 +32,16 @@ final class OwnClasses {
   }
 
   /**
-   * Returns the references of every own class that can run with the given release, by class name.
-   * Classes for other releases are left out.
+   * Returns the references of every own class that can run with one build of Zeppelin, by class
+   * name. Adapter classes for other builds are left out.
+   *
+   * @param entries the advice and adapter classes for this build
    */
-  static Map<String, References> reachedWith(ZeppelinRelease release) {
-    Set<String> seen = new HashSet<>();
-    for (ZeppelinRelease line : Releases.all()) {
-      seen.add(line.getClass().getName());
-    }
-    Deque<String> open = new ArrayDeque<>(List.of(STARTER, release.getClass().getName()));
-    for (Hook hook : Hooks.all()) {
-      open.add(hook.adviceType());
-    }
+  static Map<String, References> reachedFrom(Set<String> entries) {
+    Deque<String> open = new ArrayDeque<>(entries);
+    open.addAll(List.of(STARTER, SESSIONS));
+    Set<String> seen = new HashSet<>(open);
+    Releases.adapterClasses().forEach(adapter -> seen.add(adapter.type()));
     Map<String, References> found = new LinkedHashMap<>();
     try (ClassFileLocator files = files()) {
       while (!open.isEmpty()) {

@@ -18,7 +18,7 @@ import net.bytebuddy.jar.asm.Type;
 final class References {
 
   private static final int API = Opcodes.ASM9;
-  private static final String ZEPPELIN = "org/apache/zeppelin/";
+  private static final String JAVA = "java/";
   private static final String PURPOSE = "/hooks/TouchesZeppelin;";
   private static final String FIELD_VALUE = "/asm/Advice$FieldValue;";
 
@@ -35,7 +35,7 @@ final class References {
     return references;
   }
 
-  /** The references to Zeppelin's classes and to the module's own. */
+  /** The references to all classes outside of the packages {@code java}. */
   Set<ZeppelinMember> members() {
     return members;
   }
@@ -68,30 +68,31 @@ final class References {
   }
 
   private void type(String internalName) {
-    if (internalName.startsWith(ZEPPELIN)) {
-      members.add(ZeppelinMember.type(internalName.replace('/', '.')));
-    } else if (internalName.startsWith("[")) {
+    if (internalName.startsWith("[")) {
       types(internalName);
+    } else if (!internalName.startsWith(JAVA)) {
+      members.add(ZeppelinMember.type(internalName.replace('/', '.')));
     }
   }
 
   private void types(String descriptor) {
-    for (int at = descriptor.indexOf(ZEPPELIN);
-        at >= 0;
-        at = descriptor.indexOf(ZEPPELIN, at + 1)) {
-      type(descriptor.substring(at, descriptor.indexOf(';', at)));
+    int at = descriptor.indexOf('L');
+    while (at >= 0) {
+      int end = descriptor.indexOf(';', at);
+      type(descriptor.substring(at + 1, end));
+      at = descriptor.indexOf('L', end);
     }
   }
 
   private void field(String owner, String name, String descriptor) {
-    if (owner.startsWith(ZEPPELIN)) {
+    if (!owner.startsWith(JAVA)) {
       members.add(ZeppelinMember.field(owner.replace('/', '.'), name, descriptor));
     }
     types(descriptor);
   }
 
   private void method(String owner, String name, String descriptor) {
-    if (owner.startsWith(ZEPPELIN)) {
+    if (!owner.startsWith(JAVA) && !owner.startsWith("[")) {
       members.add(ZeppelinMember.method(owner.replace('/', '.'), name, descriptor));
     }
     types(descriptor);

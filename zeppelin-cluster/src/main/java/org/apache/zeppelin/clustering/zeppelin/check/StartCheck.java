@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import org.apache.zeppelin.clustering.hooks.Hooks;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +25,13 @@ public final class StartCheck {
    * @param loader class loader of Zeppelin's classes
    * @throws StartRefusedException if members are missing; the message lists them and their purpose
    */
-  public static void require(ZeppelinRelease release, String version, ClassLoader loader) {
+  public static void require(String version, ClassLoader loader) {
     ClassFileLocator files =
         new ClassFileLocator.Compound(
             ClassFileLocator.ForClassLoader.of(loader),
             ClassFileLocator.ForClassLoader.ofPlatformLoader());
     List<String> missing =
-        Verification.ofNames(release, files).stream()
+        Verification.ofNames(files).stream()
             .filter(use -> !use.satisfied())
             .map(StartCheck::sentence)
             .collect(Collectors.toList());

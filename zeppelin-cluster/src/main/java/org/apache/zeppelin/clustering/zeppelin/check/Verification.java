@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.check;
 
+import java.lang.module.ModuleFinder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import org.apache.zeppelin.clustering.hooks.Hook;
 import org.apache.zeppelin.clustering.hooks.Hooks;
 import org.apache.zeppelin.clustering.hooks.Weaving;
 import org.apache.zeppelin.clustering.zeppelin.release.NamedMember;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 
 /**
  * Compares the members that the module uses with those that a Zeppelin installation has. Both are
@@ -26,20 +27,24 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 public final class Verification {
 
   static final String UNEXPLAINED = "unexplained use in ";
-  private static final String ZEPPELIN = "org.apache.zeppelin.";
+  private static final String LIBRARY = "use a library of Zeppelin";
+  private static final String RATIS = "org.apache.ratis.";
+  private static final Set<String> JDK_PACKAGES =
+      ModuleFinder.ofSystem().findAll().stream()
+          .flatMap(module -> module.descriptor().packages().stream())
+          .collect(Collectors.toSet());
 
   private Verification() {}
 
   /**
    * Compares names and weaves every class once.
    *
-   * @param release release line of the installation
    * @param zeppelin class files of Zeppelin and of the JDK
    * @return all members that the module uses, hooks first
    */
-  public static List<ZeppelinUse> of(ZeppelinRelease release, ClassFileLocator zeppelin) {
+  public static List<ZeppelinUse> of(ClassFileLocator zeppelin) {
     ZeppelinClasses classes = new ZeppelinClasses(zeppelin);
-    return of(release, classes, problems(classes));
+    return of(classes, problems(classes));
   }
 
   /**
@@ -47,14 +52,13 @@ public final class Verification {
    *
    * @return all members that the module uses, without the problems that only weaving finds
    */
-  static List<ZeppelinUse> ofNames(ZeppelinRelease release, ClassFileLocator zeppelin) {
-    return of(release, new ZeppelinClasses(zeppelin), Map.of());
+  static List<ZeppelinUse> ofNames(ClassFileLocator zeppelin) {
+    return of(new ZeppelinClasses(zeppelin), Map.of());
   }
 
-  private static List<ZeppelinUse> of(
-      ZeppelinRelease release, ZeppelinClasses classes, Map<String, String> problems) {
+  private static List<ZeppelinUse> of(ZeppelinClasses classes, Map<String, String> problems) {
     List<ZeppelinUse> uses = new ArrayList<>(hooks(classes, problems));
-    uses.addAll(calls(release, classes));
+    uses.addAll(calls(classes));
     return uses;
   }
 
@@ -109,33 +113,40 @@ public final class Verification {
     return problems;
   }
 
-  private static List<ZeppelinUse> calls(ZeppelinRelease release, ZeppelinClasses classes) {
+  private static List<ZeppelinUse> calls(ZeppelinClasses classes) {
     Map<ZeppelinMember, Set<String>> purposes = new TreeMap<>();
-    Map<String, References> own = OwnClasses.reachedWith(release);
+    List<NamedMember> named = Releases.namedMembers(member -> classes.declares(member(member)));
+    // Hooks for other releases use fields and libraries that this one may not have.
+    List<Hook> hooks =
+        Hooks.all().stream()
+            .filter(hook -> form(hook, classes, Map.of()).present())
+            .collect(Collectors.toList());
+    Map<String, References> own =
+        OwnClasses.reachedFrom(
+            Stream.concat(
+                    hooks.stream().map(Hook::adviceType), named.stream().map(NamedMember::type))
+                .filter(OwnClasses::isOwn)
+                .collect(Collectors.toSet()));
     own.forEach(
         (name, references) -> {
           String purpose = purpose(name, own);
           for (ZeppelinMember member : references.members()) {
-            if (isZeppelins(member.type())) {
-              purposes.computeIfAbsent(member, m -> new TreeSet<>()).add(purpose);
+            if (isFromZeppelin(member.type())) {
+              purposes
+                  .computeIfAbsent(member, m -> new TreeSet<>())
+                  .add(member.type().startsWith("org.apache.zeppelin.") ? purpose : LIBRARY);
             }
           }
         });
-    for (Hook hook : Hooks.all()) {
-      // Hooks for other releases use fields that this one may not have.
-      if (form(hook, classes, Map.of()).present()) {
-        for (ZeppelinMember field : fields(hook, own.get(hook.adviceType()))) {
-          purposes.computeIfAbsent(field, m -> new TreeSet<>()).add(hook.purpose());
-        }
+    for (Hook hook : hooks) {
+      for (ZeppelinMember field : fields(hook, own.get(hook.adviceType()))) {
+        purposes.computeIfAbsent(field, m -> new TreeSet<>()).add(hook.purpose());
       }
     }
-    for (NamedMember named : Releases.namedMembers(release)) {
-      ZeppelinMember member =
-          named.isField()
-              ? ZeppelinMember.field(named.type(), named.name(), "")
-              : ZeppelinMember.method(
-                  named.type(), named.name(), Descriptors.ofParameters(named.parameters()));
-      purposes.computeIfAbsent(member, m -> new TreeSet<>()).add(named.purpose());
+    for (NamedMember member : named) {
+      if (isFromZeppelin(member.type())) {
+        purposes.computeIfAbsent(member(member), m -> new TreeSet<>()).add(member.purpose());
+      }
     }
     List<ZeppelinUse> uses = new ArrayList<>();
     purposes.forEach(
@@ -151,8 +162,18 @@ public final class Verification {
     return uses;
   }
 
-  private static boolean isZeppelins(String type) {
-    return type.startsWith(ZEPPELIN) && !OwnClasses.isOwn(type);
+  private static ZeppelinMember member(NamedMember named) {
+    return named.isField()
+        ? ZeppelinMember.field(named.type(), named.name(), "")
+        : ZeppelinMember.method(
+            named.type(), named.name(), Descriptors.ofParameters(named.parameters()));
+  }
+
+  /** True for the classes of Zeppelin and its libraries, which neither the JDK nor our jar has. */
+  private static boolean isFromZeppelin(String type) {
+    return !OwnClasses.isOwn(type)
+        && !type.startsWith(RATIS)
+        && !JDK_PACKAGES.contains(type.substring(0, type.lastIndexOf('.')));
   }
 
   private static List<ZeppelinMember> fields(Hook hook, References advice) {

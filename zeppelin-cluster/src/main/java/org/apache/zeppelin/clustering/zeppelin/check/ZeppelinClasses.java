@@ -49,6 +49,11 @@ final class ZeppelinClasses {
     return find(member.type()).filter(type -> has(type, member)).isPresent();
   }
 
+  /** Searches like reflection: only in the class itself. */
+  boolean declares(ZeppelinMember member) {
+    return find(member.type()).filter(type -> declares(type, member)).isPresent();
+  }
+
   /** Searches like the JVM: in the class, then in its superclasses and interfaces. */
   private static boolean has(TypeDescription type, ZeppelinMember member) {
     if (member.kind() == ZeppelinMember.Kind.CLASS) {

@@ -87,8 +87,7 @@ public final class Doctor {
       Optional<ClusterTls> tls = ClusterTls.open(settings.security());
       ComparedSettings compared = new ComparedSettings(configuration);
       if (check) {
-        StartCheck.require(
-            zeppelin, Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
+        StartCheck.require(Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
         settings.warnings().forEach(findings::note);
         settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
         directories(settings, compared);

@@ -6,13 +6,13 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 
 /**
  * Accesses a method or field of Zeppelin by reflection, because only some releases have it or it is
- * private. Each release line lists its members, so that the check at the start includes them.
- * Thread-safe.
+ * private. {@link Releases} lists them, so that the check at the start includes them. Thread-safe.
  */
 public final class NamedMember {
 
@@ -24,6 +24,8 @@ public final class NamedMember {
 
   /** Looked up at the first call. Some are called for each message of a browser. */
   private volatile Executable executable;
+
+  private volatile boolean absent;
 
   /**
    * @param type full name of Zeppelin's class, as text, because the check reads this list where
@@ -46,6 +48,37 @@ public final class NamedMember {
   /** A field of any type. */
   static NamedMember field(String purpose, String type, String name) {
     return new NamedMember(purpose, type, name, true);
+  }
+
+  /** A class of the module that a form uses. The check reads its references. */
+  static NamedMember own(String type) {
+    return new NamedMember("", type, "");
+  }
+
+  /** True if the running Zeppelin has this method or constructor. */
+  boolean exists() {
+    if (!absent) {
+      try {
+        executable();
+      } catch (ClassNotFoundException | NoSuchMethodException e) {
+        absent = true;
+      }
+    }
+    return !absent;
+  }
+
+  /** Returns this method if the running Zeppelin has it, or else the other one. */
+  NamedMember or(NamedMember older) {
+    return exists() ? this : older;
+  }
+
+  /** True if the running Zeppelin has this field, and it is static. */
+  boolean isStatic() {
+    try {
+      return Modifier.isStatic(accessible().getModifiers());
+    } catch (ReflectiveOperationException e) {
+      return false;
+    }
   }
 
   public String purpose() {

@@ -3,16 +3,13 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zeppelin.clustering.hooks.StartRefusedException;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.util.Util;
 
-/** Chooses the adapter for the installed release of Zeppelin. */
+/** Identifies the installed Zeppelin, and lists the members that the module uses by name. */
 @TouchesZeppelin("know which release this is")
 public final class Releases {
-
-  private static final int OLDEST = 10;
-  private static final int NEWEST = 13;
 
   private Releases() {}
 
@@ -23,50 +20,32 @@ public final class Releases {
 
   /** The adapter for the Zeppelin that runs in this JVM. */
   public static ZeppelinRelease present() {
-    return of(presentVersion());
+    return new ZeppelinRelease();
+  }
+
+  /** Returns the release line of a version, such as {@code 0.12} for {@code 0.12.1-vendor.3}. */
+  public static String line(String version) {
+    return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
+  }
+
+  /** The classes of the module that only some builds of Zeppelin use. */
+  public static List<NamedMember> adapterClasses() {
+    return Adaptations.OWN_CLASSES;
   }
 
   /**
-   * Returns the adapter for a version of Zeppelin.
+   * The members that the module uses by reflection in one build of Zeppelin, and the adapter
+   * classes for this build.
    *
-   * @param version for example {@code 0.12.1} or {@code 0.13.0-SNAPSHOT}. Versions after the newest
-   *     line use the adapter of that line; the check at the start then finds differences
-   * @throws StartRefusedException when the version is older than the oldest line
+   * @param has whether the build has a member
    */
-  public static ZeppelinRelease of(String version) {
-    int minor = minor(version);
-    if (minor < OLDEST) {
-      throw new StartRefusedException(
-          "Zeppelin "
-              + version
-              + " is older than 0.10.0, the first release that zeppelin-cluster works with: install"
-              + " a newer Zeppelin");
-    }
-    switch (minor) {
-      case OLDEST:
-        return new Release010();
-      case 11:
-        return new Release011();
-      case 12:
-        return new Release012();
-      default:
-        return new Release013();
-    }
-  }
-
-  /** The adapters of all release lines, oldest first. */
-  public static List<ZeppelinRelease> all() {
-    return List.of(new Release010(), new Release011(), new Release012(), new Release013());
-  }
-
-  /** The members that the module uses by reflection in a release: its own and the common ones. */
-  public static List<NamedMember> namedMembers(ZeppelinRelease release) {
-    List<NamedMember> members = new ArrayList<>(release.namedMembers());
+  public static List<NamedMember> namedMembers(Predicate<NamedMember> has) {
+    List<NamedMember> members = new ArrayList<>();
+    Adaptations.ALL.forEach(adaptation -> members.addAll(adaptation.chosen(has)));
     members.addAll(
         List.of(
             NoteConnections.TABLE,
             Websockets.ALL,
-            Websockets.session(release),
             JobQueue.QUEUE,
             JobQueue.ABORTED,
             UnlistedGroups.NEW,
@@ -88,16 +67,5 @@ public final class Releases {
             ProcessServer.CONNECTIONS,
             ProcessServer.CLIENT));
     return members;
-  }
-
-  private static int minor(String version) {
-    String[] parts = version.split("[.-]");
-    try {
-      int major = Integer.parseInt(parts[0]);
-      return major > 0 ? NEWEST : Integer.parseInt(parts[1]);
-    } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      throw new StartRefusedException(
-          "The release of this Zeppelin cannot be determined from '" + version + "'");
-    }
   }
 }

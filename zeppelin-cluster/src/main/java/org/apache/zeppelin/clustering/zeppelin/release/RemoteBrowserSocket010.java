@@ -23,11 +23,13 @@ final class RemoteBrowserSocket010 extends NotebookSocket {
     this.out = out;
   }
 
-  /**
-   * Returns Zeppelin's type, so that {@link Release010} can be loaded where there is no Zeppelin.
-   */
+  /** Returns Zeppelin's type, so that no other release loads this class. */
   static NotebookSocket create(String name, Consumer<String> out) {
     return new RemoteBrowserSocket010(name, out);
+  }
+
+  static void closed(NotebookSocket socket, int code, String reason) {
+    socket.onWebSocketClose(code, reason);
   }
 
   @Override

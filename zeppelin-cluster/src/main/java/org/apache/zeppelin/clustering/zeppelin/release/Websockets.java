@@ -2,11 +2,15 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookSocket;
@@ -15,19 +19,55 @@ import org.apache.zeppelin.socket.NotebookSocket;
 @TouchesZeppelin("keep the connections of browsers alive")
 public final class Websockets {
   private static final String PURPOSE = "keep the connections of browsers alive";
-  private static final String SOCKET = "org.apache.zeppelin.socket.NotebookSocket";
 
   static final NamedMember ALL =
       NamedMember.field(
           PURPOSE, "org.apache.zeppelin.socket.ConnectionManager", "connectedSockets");
 
-  private static final NamedMember JETTY = NamedMember.field(PURPOSE, SOCKET, "connection");
-  private static final NamedMember STANDARD = NamedMember.field(PURPOSE, SOCKET, "session");
-
   private Websockets() {}
 
-  static NamedMember session(ZeppelinRelease release) {
-    return release instanceof Release010 ? JETTY : STANDARD;
+  /** The constructor of a connection, where Zeppelin uses the standard API and not Jetty's. */
+  private static NamedMember standard() {
+    return Adaptations.JAKARTA_SOCKET.or(Adaptations.JAVAX_SOCKET);
+  }
+
+  static NotebookSocket remoteBrowser(String name, Consumer<String> out) {
+    if (!standard().exists()) {
+      return RemoteBrowserSocket010.create(name, out);
+    }
+    String session = standard().parameters().get(0);
+    InvocationHandler sender =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("sendText")) {
+            out.accept((String) arguments[0]);
+          }
+          return null;
+        };
+    Object basic = Proxies.of(session.replace("Session", "RemoteEndpoint$Basic"), sender);
+    Object async = Proxies.of(session.replace("Session", "RemoteEndpoint$Async"), sender);
+    Object connection =
+        Proxies.of(
+            session,
+            (proxy, method, arguments) -> {
+              switch (method.getName()) {
+                case "getId":
+                case "toString":
+                  return name;
+                case "getBasicRemote":
+                  return basic;
+                case "getAsyncRemote":
+                  return async;
+                case "getUserProperties":
+                  return Map.of();
+                default:
+                  throw new UnsupportedOperationException(method.getName());
+              }
+            });
+    try {
+      return (NotebookSocket) standard().create(connection, Map.of());
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException("Connection " + name + " cannot be created", e.getCause());
+    }
   }
 
   /** The connections of this server, also those that have sent nothing yet. */
@@ -37,13 +77,11 @@ public final class Websockets {
   }
 
   /** Sends a Pong frame, the heartbeat of RFC 6455 that needs no answer. May block. */
-  public static void pong(ZeppelinRelease release, NotebookSocket socket) throws IOException {
-    Object session = session(release).read(socket);
+  public static void pong(NotebookSocket socket) throws IOException {
+    boolean standard = standard().exists();
+    Object session = (standard ? Adaptations.SESSION : Adaptations.JETTY_SESSION).read(socket);
     try {
-      Method remote =
-          session
-              .getClass()
-              .getMethod(release instanceof Release010 ? "getRemote" : "getAsyncRemote");
+      Method remote = session.getClass().getMethod(standard ? "getAsyncRemote" : "getRemote");
       remote
           .getReturnType()
           .getMethod("sendPong", ByteBuffer.class)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Adapts the module to Zeppelin's releases, with one class for each release line.
+ * Adapts the module to Zeppelin's releases.
  *
- * <p>{@link ZeppelinRelease} is the interface, and {@link Releases} chooses the implementation. No
- * other code checks the version.
+ * <p>{@link Adaptations} lists what differs. {@link ZeppelinRelease} uses the forms that the
+ * installed classes have. No adaptation depends on a version number.
  */
 package org.apache.zeppelin.clustering.zeppelin.release;

@@ -209,7 +209,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     List<Map<String, String>> found;
     refreshing.readLock().lock();
     try {
-      found = own.call(() -> present.query(query));
+      found = own.call(() -> zeppelin.query(present, query));
     } finally {
       refreshing.readLock().unlock();
     }

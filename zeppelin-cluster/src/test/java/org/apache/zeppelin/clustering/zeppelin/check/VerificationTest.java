@@ -3,20 +3,19 @@ package org.apache.zeppelin.clustering.zeppelin.check;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.MemberRemoval;
+import net.bytebuddy.description.modifier.Visibility;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
-import org.apache.zeppelin.clustering.zeppelin.release.Releases;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.junit.Test;
 
 /**
@@ -25,7 +24,6 @@ import org.junit.Test;
  */
 public class VerificationTest {
 
-  private static final ZeppelinRelease RELEASE = Releases.of("0.10.0");
   private static final String GROUP = "org.apache.zeppelin.interpreter.ManagedInterpreterGroup";
   private static final String SETTINGS =
       "org.apache.zeppelin.interpreter.InterpreterSettingManager";
@@ -43,8 +41,19 @@ public class VerificationTest {
     return new ClassFileLocator.Compound(ClassFileLocator.Simple.of(type, changed), zeppelin());
   }
 
+  private static ClassFileLocator with(ClassFileLocator files, String type, String method) {
+    byte[] changed =
+        new ByteBuddy()
+            .redefine(TypePool.Default.of(files).describe(type).resolve(), files)
+            .defineMethod(method, void.class, Visibility.PUBLIC)
+            .withoutCode()
+            .make()
+            .getBytes();
+    return new ClassFileLocator.Compound(ClassFileLocator.Simple.of(type, changed), files);
+  }
+
   private static List<ZeppelinUse> missing(ClassFileLocator files) {
-    return Verification.of(RELEASE, files).stream()
+    return Verification.of(files).stream()
         .filter(use -> !use.satisfied())
         .collect(Collectors.toList());
   }
@@ -66,7 +75,7 @@ public class VerificationTest {
   @Test
   public void everyUseHasAPurpose() {
     List<String> unexplained =
-        Verification.of(RELEASE, zeppelin()).stream()
+        Verification.of(zeppelin()).stream()
             .map(ZeppelinUse::purpose)
             .filter(purpose -> purpose.contains(Verification.UNEXPLAINED))
             .collect(Collectors.toList());
@@ -119,41 +128,43 @@ public class VerificationTest {
             new MemberRemoval().stripMethods(named("isClusterMode")));
     assertEquals(List.of(), missing(files));
     assertTrue(
-        Verification.of(RELEASE, files).stream()
+        Verification.of(files).stream()
             .flatMap(use -> use.forms().stream())
             .anyMatch(f -> f.toString().endsWith(".isClusterMode()") && !f.present()));
   }
 
+  /** As in 0.10.1, or in a vendor's 0.10.0 with this one change. */
   @Test
-  public void eachReleaseLineNeedsItsOwnMembers() {
-    List<ZeppelinUse> missing =
-        Verification.of(Releases.of("0.12.1"), zeppelin()).stream()
-            .filter(use -> !use.satisfied())
-            .collect(Collectors.toList());
-    assertNames(
-        missing, "org.apache.zeppelin.conf.ZeppelinConfiguration.load()", ZeppelinUse.How.CALL);
-    assertFalse(
-        missing.stream()
-            .flatMap(use -> use.forms().stream())
-            .anyMatch(form -> form.toString().endsWith(".create()")));
+  public void theClassesDecideWhichFormIsNeeded() {
+    String process = "org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess";
+    ClassFileLocator neither =
+        without(process, new MemberRemoval().stripMethods(named("shutdown")));
+    assertNames(missing(neither), process + ".shutdown()", ZeppelinUse.How.CALL);
+    assertEquals(List.of(), missing(with(neither, process, "close")));
   }
 
-  /** 0.13 keeps the list of notes in another object. */
   @Test
-  public void nextReleaseLineNeedsTheTreeOfNotes() {
-    List<ZeppelinUse> missing =
-        Verification.of(Releases.of("0.13.0-SNAPSHOT"), zeppelin()).stream()
-            .filter(use -> !use.satisfied())
-            .collect(Collectors.toList());
-    assertNames(missing, NOTES + ".noteTree", ZeppelinUse.How.CALL);
+  public void aFormThatIsChosenMustBeComplete() {
+    ClassFileLocator files =
+        with(zeppelin(), "org.apache.zeppelin.notebook.repo.NotebookRepo", "getNoteParser");
     assertNames(
-        missing,
-        NOTES + ".addOrUpdateNoteNode(NoteManager.NoteTree, NoteInfo, boolean)",
+        missing(files),
+        "org.apache.zeppelin.notebook.NoteParser.fromJson(String, String)",
         ZeppelinUse.How.CALL);
-    assertFalse(
-        missing.stream()
-            .flatMap(use -> use.forms().stream())
-            .anyMatch(form -> form.toString().endsWith(".addOrUpdateNoteNode(NoteInfo)")));
+  }
+
+  @Test
+  public void missingMembersOfLibrariesAreReported() {
+    Map.of(
+            "org.apache.shiro.session.mgt.SimpleSession", "setLastAccessTime",
+            "org.eclipse.jetty.servlet.ServletHandler", "getServlet",
+            "org.eclipse.jgit.lib.Repository", "newObjectInserter")
+        .forEach(
+            (type, method) ->
+                assertTrue(
+                    type,
+                    missing(without(type, new MemberRemoval().stripMethods(named(method)))).stream()
+                        .anyMatch(use -> use.forms().get(0).member().startsWith(method + "("))));
   }
 
   @Test
@@ -168,8 +179,7 @@ public class VerificationTest {
           }
         };
     String said =
-        assertThrows(
-                StartRefusedException.class, () -> StartCheck.require(RELEASE, "0.10.9", loader))
+        assertThrows(StartRefusedException.class, () -> StartCheck.require("0.10.9", loader))
             .getMessage();
     assertTrue(said, said.contains("0.10.9"));
     assertTrue(said, said.contains(SETTINGS + ".getByName(String)"));

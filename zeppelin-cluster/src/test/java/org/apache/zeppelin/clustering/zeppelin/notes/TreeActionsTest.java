@@ -105,7 +105,7 @@ public class TreeActionsTest {
     when(servers.requireSession(anyLong())).thenReturn(InMemoryMetadata.SESSION);
     NotebookRepo hooked = mock(NotebookRepo.class);
     doAnswer(call -> ZeppelinTree.skipsStorage()).when(hooked).save(any(), any());
-    local = new ZeppelinTree(new NoteManager(hooked), Releases.of("0.10.0"), (moved, gone) -> {});
+    local = new ZeppelinTree(new NoteManager(hooked), Releases.present(), (moved, gone) -> {});
     follower = new TreeFollower(metadata, local, true);
     RetryingWriter retrying = (key, commands) -> metadata.commit(commands);
     openNotes =

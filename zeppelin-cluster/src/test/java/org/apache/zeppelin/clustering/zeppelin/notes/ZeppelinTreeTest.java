@@ -55,7 +55,7 @@ public class ZeppelinTreeTest {
     tree =
         new ZeppelinTree(
             notes,
-            Releases.of("0.10.0"),
+            Releases.present(),
             (movedNow, removedNow) -> {
               moved.addAll(movedNow);
               removed.addAll(removedNow);

@@ -43,7 +43,7 @@ public class SearchPagesTest {
         .thenAnswer(call -> call.<NoteUse<?>>getArgument(3).with(note));
     doAnswer(call -> steps.add("index")).when(zeppelin).index(any(), any());
     SearchService index = mock(SearchService.class);
-    when(index.query("word"))
+    when(zeppelin.query(index, "word"))
         .thenAnswer(
             call -> {
               steps.add("query");

@@ -7,13 +7,13 @@ import org.apache.zeppelin.dep.Repository;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 
 /**
- * Adds repositories of dependencies in 0.10 and 0.11, where Zeppelin's method has one argument for
- * each property.
+ * Adds repositories of dependencies up to 0.12.0, where Zeppelin's method has one argument for each
+ * property.
  */
 @TouchesZeppelin("bridge what differs between releases")
-final class RepositoriesUntil011 {
+final class RepositoryProperties {
 
-  private RepositoriesUntil011() {}
+  private RepositoryProperties() {}
 
   static void add(InterpreterSettingManager settings, String json) throws IOException {
     Repository repository = Repository.fromJson(json);

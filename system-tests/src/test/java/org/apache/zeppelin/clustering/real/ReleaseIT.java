@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeFalse;
+import static org.junit.Assume.assumeTrue;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.MethodSorters;
+import org.junit.runners.Parameterized;
+
+/**
+ * Runs the same short suite on unpacked releases of Zeppelin, unmodified or built with {@code
+ * -Pcluster}. Each runs on three machines as a package does: its home belongs to root, and its data
+ * are in /var/lib. docs/testing.md has the command and its properties.
+ */
+@RunWith(Parameterized.class)
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
+public class ReleaseIT {
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static final int SERVERS = 3;
+  private static final String RELEASES =
+      System.getProperty("cluster.releases", System.getProperty("cluster.zeppelin", ""));
+  private static final String JAVA =
+      System.getProperty("cluster.java", System.getProperty("java.home"));
+  private static final String PROCESS_JAVA = System.getProperty("cluster.interpreter.java", JAVA);
+  private static final String PYTHON = System.getProperty("cluster.python", "python");
+
+  private static Path dir;
+  private static RealCluster cluster;
+  private static RealCluster ann;
+  private static RealCluster bob;
+
+  @Parameterized.Parameter public String release;
+
+  @Parameterized.Parameters(name = "{0}")
+  public static List<String> releases() {
+    return List.of(RELEASES.split(","));
+  }
+
+  @BeforeClass
+  public static void requireReleases() {
+    assumeFalse("needs -Dcluster.releases=DIR,...", RELEASES.isEmpty());
+    assumeTrue("machines need root", RealCluster.hasMachines());
+  }
+
+  @Parameterized.BeforeParam
+  public static void up(String release) throws Exception {
+    dir = FOLDER.newFolder().toPath();
+    Path shiro = FOLDER.newFile().toPath();
+    Logins.writeShared(shiro);
+    cluster =
+        RealCluster.up(
+            dir,
+            SERVERS,
+            Map.of("JAVA_HOME", JAVA),
+            "--machines",
+            "--zeppelin",
+            release,
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.notebook.cron.enable=true");
+    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    ann.awaitOnline(SERVERS);
+    ann.changeSetting(
+        1,
+        "python",
+        setting -> {
+          RealCluster.setProperty(setting, "JAVA_HOME", PROCESS_JAVA);
+          RealCluster.setProperty(setting, "zeppelin.python", PYTHON);
+          RealCluster.setProperty(setting, "zeppelin.python.useIPython", "false");
+        });
+  }
+
+  @Parameterized.AfterParam
+  public static void down() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+      cluster = null;
+    }
+  }
+
+  @Test
+  public void aCommandLineFindsTheInstallationInOrder() throws Exception {
+    boolean builtIn = Files.exists(Path.of(release, "bin/zeppelin-cluster"));
+    String command =
+        (builtIn ? "/opt/zeppelin" : "/opt/zeppelin-cluster") + "/bin/zeppelin-cluster";
+    String said =
+        cluster.script(
+            "run",
+            "1",
+            String.format(
+                "export ZEPPELIN_CONF_DIR=/var/lib/zeppelin/conf; %1$s verify -q /opt/zeppelin &&"
+                    + " %1$s doctor /opt/zeppelin",
+                command));
+    assertTrue(said, said.contains("has all members") && said.contains("No problem found"));
+    String arguments = Files.readString(Path.of("/proc/" + cluster.pid(1) + "/cmdline"));
+    assertEquals(arguments, !builtIn, arguments.contains("-javaagent"));
+  }
+
+  @Test
+  public void notesAreUsedThroughAnyServer() throws Exception {
+    String note = ann.note(1, "plans/first draft");
+    String paragraph = ann.paragraph(2, note, "%md pelican");
+    try (Browser browser = Browser.open(ann, 3, note)) {
+      browser.run(paragraph, "%md **pelican**");
+      browser.awaitStatus(paragraph, "FINISHED");
+      browser.say("CHECKPOINT_NOTE", data("noteId", note, "commitMessage", "first"));
+      JsonObject history =
+          ann.await("a revision", () -> browser.heard("LIST_REVISION_HISTORY"), l -> !l.isEmpty())
+              .get(0);
+      String revision =
+          RealCluster.objects(history.get("revisionList")).get(0).get("id").getAsString();
+      browser.say("NOTE_REVISION", data("noteId", note, "revisionId", revision));
+      awaitText(() -> browser.heard("NOTE_REVISION"), "pelican");
+    }
+    ann.put(2, "/notebook/" + note + "/rename", Map.of("name", "/done/report"));
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      assertTrue(ann.paragraphOf(asked, note, paragraph).toString().contains("<strong>pelican"));
+      awaitText(() -> ann.get(asked, "/notebook"), "/done/report");
+      awaitText(() -> ann.get(asked, "/notebook/search?q=pelican"), note);
+    }
+    ann.delete(3, "/notebook/" + note);
+    ann.await("the removal", () -> ann.raw(1, "/notebook"), notes -> !notes.contains(note));
+  }
+
+  @Test
+  public void loginsAndRightsHoldOnAllServers() throws Exception {
+    Person eve = Person.login(cluster, cluster.url(1), "eve", "winter");
+    String note = ann.note(1, "private", "%md walrus");
+    List<String> her = List.of("ann");
+    ann.put(
+        2,
+        "/notebook/" + note + "/permissions",
+        Map.of("owners", her, "writers", her, "runners", her, "readers", her));
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      assertEquals(200, eve.status(cluster.url(server)));
+      assertEquals(403, bob.call(server, "GET", "/notebook/" + note, null).statusCode());
+      awaitText(() -> ann.get(asked, "/notebook/search?q=walrus"), note);
+      assertFalse(bob.get(server, "/notebook/search?q=walrus").toString().contains(note));
+    }
+  }
+
+  @Test
+  public void pagesHaveTheScriptAndTheConsole() throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.url(2) + "/")).build();
+    String index =
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    assertTrue(index, index.contains("<script>/*zeppelin-cluster*/"));
+    assertEquals(200, ann.call(2, "GET", "/cluster/console/", null).statusCode());
+    awaitText(() -> ann.get(2, "/cluster/status").getAsJsonObject().get("health"), "All is well");
+  }
+
+  @Test
+  public void repositoriesOfDependenciesAreShared() throws Exception {
+    Map<String, Object> repository = Map.of("id", "ours", "url", "file:///ours", "snapshot", false);
+    ann.post(1, "/interpreter/repository", repository);
+    awaitText(() -> ann.get(3, "/interpreter/repository"), "file:///ours");
+  }
+
+  @Test
+  public void schedulesRun() throws Exception {
+    Path ran = dir.resolve("shared/ran");
+    String note = ann.note(1, "scheduled", "%python open('" + ran + "', 'w').close()");
+    Map<String, Object> schedule = Map.of("cron", "0/5 * * * * ?", "releaseResource", false);
+    ann.post(2, "/notebook/cron/" + note, schedule);
+    ann.await("a scheduled run", () -> Files.exists(ran), exists -> exists);
+    ann.delete(3, "/notebook/cron/" + note);
+  }
+
+  @Test
+  public void killOfAServerIsSurvivedByPython() throws Exception {
+    String java =
+        "%python x = 41\nz.put('kept', 'value')\n"
+            + "import os\nprint(os.readlink('/proc/%d/exe' % os.getppid()))";
+    String program = ann.run(1, java).success();
+    assertTrue(program, Path.of(program).startsWith(Path.of(PROCESS_JAVA).toRealPath()));
+    int manager = ann.numberOf(1, ann.process(1, "python").get("server").getAsString());
+    int other = manager % SERVERS + 1;
+    assertEquals("42", ann.run(other, "%python print(x + 1)").success());
+
+    Path began = dir.resolve("shared/began");
+    Path gate = dir.resolve("shared/gate");
+    String note = ann.note(manager, "long");
+    String code =
+        "%%python import time\nx += 1\nopen('%s', 'w').close()\n"
+            + "while not os.path.exists('%s'): time.sleep(0.1)\nprint('end', x)";
+    String paragraph = ann.paragraph(manager, note, String.format(code, began, gate));
+    ann.start(manager, note, paragraph);
+    ann.await("the start", () -> Files.exists(began), exists -> exists);
+    cluster.script("kill", String.valueOf(manager));
+    ann.await(
+        "the takeover",
+        () -> ann.process(other, "python").get("server").getAsString(),
+        server -> !server.equals(cluster.id(manager)));
+    Files.createFile(gate);
+    awaitText(() -> ann.paragraphOf(other, note, paragraph).get("status"), "FINISHED");
+    assertTrue(ann.paragraphOf(other, note, paragraph).toString().contains("end 42"));
+    assertEquals("42 value", ann.run(other, "%python print(x, z.get('kept'))").success());
+
+    cluster.script("start", String.valueOf(manager));
+    ann.awaitOnline(SERVERS);
+    assertTrue(ann.paragraphOf(manager, note, paragraph).toString().contains("end 42"));
+  }
+
+  private static JsonObject data(String key, String value, String otherKey, String otherValue) {
+    JsonObject data = new JsonObject();
+    data.addProperty(key, value);
+    data.addProperty(otherKey, otherValue);
+    return data;
+  }
+
+  private static void awaitText(ZeppelinClient.Question<Object> question, String text)
+      throws IOException, InterruptedException {
+    ann.await(text, question, answer -> String.valueOf(answer).contains(text));
+  }
+}
