@@ -7,15 +7,14 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonSyntaxException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /** Client for the REST API of all servers, with the login of one user. Thread-safe. */
 final class Api {
@@ -24,18 +23,14 @@ final class Api {
   private static final int SOON_SECONDS = 5;
   private static final Duration CONNECT = Duration.ofSeconds(2);
 
-  private final HttpClient http;
+  private final Caller caller;
   private final TestServers servers;
   private final String user;
-  private final String cookie;
-  private final String ticket;
 
-  private Api(HttpClient http, TestServers servers, String user, String cookie, String ticket) {
-    this.http = http;
+  private Api(Caller caller, TestServers servers, String user) {
+    this.caller = caller;
     this.servers = servers;
     this.user = user;
-    this.cookie = cookie;
-    this.ticket = ticket;
   }
 
   static Api login(TestServers servers, int server, String user, String password)
@@ -45,28 +40,7 @@ final class Api {
             .connectTimeout(CONNECT)
             .version(HttpClient.Version.HTTP_1_1)
             .build();
-    HttpResponse<String> response =
-        http.send(
-            HttpRequest.newBuilder(URI.create(servers.url(server) + "/api/login"))
-                .timeout(Duration.ofSeconds(20))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(
-                    HttpRequest.BodyPublishers.ofString(
-                        "userName=" + user + "&password=" + password))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
-    String cookie =
-        response.headers().allValues("Set-Cookie").stream()
-            .filter(c -> c.startsWith("JSESSIONID=") && !c.contains("deleteMe"))
-            .map(c -> c.split(";", 2)[0])
-            .reduce((first, second) -> second)
-            .orElseThrow(
-                () -> new IOException("cannot log in " + user + ": " + response + response.body()));
-    JsonElement body = new Answer(response.statusCode(), false, response.body()).body();
-    if (body == null || !body.isJsonObject() || !body.getAsJsonObject().has("ticket")) {
-      throw new IOException("cannot log in " + user + ": " + response + response.body());
-    }
-    return new Api(http, servers, user, cookie, body.getAsJsonObject().get("ticket").getAsString());
+    return new Api(new Caller(http).logIn(servers.url(server), user, password, 20), servers, user);
   }
 
   String user() {
@@ -74,7 +48,7 @@ final class Api {
   }
 
   String ticket() {
-    return ticket;
+    return caller.ticket();
   }
 
   TestServers servers() {
@@ -124,16 +98,9 @@ final class Api {
   /** Calls a server. If the connection fails, the answer has status 0 and the error as its text. */
   Answer call(int server, String method, String path, Object body, int seconds)
       throws InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(servers.url(server) + "/api" + path))
-            .timeout(Duration.ofSeconds(seconds))
-            .header("Cookie", cookie)
-            .header("Content-Type", "application/json")
-            .method(
-                method, HttpRequest.BodyPublishers.ofString(body == null ? "" : GSON.toJson(body)))
-            .build();
     try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          caller.sendJson(method, servers.url(server) + "/api" + path, body, seconds);
       return new Answer(response.statusCode(), false, response.body());
     } catch (ConnectException | HttpConnectTimeoutException e) {
       return new Answer(0, true, e.toString());

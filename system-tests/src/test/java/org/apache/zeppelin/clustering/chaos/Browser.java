@@ -4,21 +4,17 @@ package org.apache.zeppelin.clustering.chaos;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Line;
 
 /**
  * A websocket to a server, which can break at any time. Without a listener, it keeps received
@@ -30,9 +26,7 @@ final class Browser implements AutoCloseable {
 
   private final Api api;
   private final List<JsonObject> heard = new ArrayList<>();
-  private final AtomicBoolean broken = new AtomicBoolean();
-  private final Consumer<String> listener;
-  private final WebSocket socket;
+  private final Line line;
   private final int server;
   private final long pid;
 
@@ -44,21 +38,12 @@ final class Browser implements AutoCloseable {
     this.api = api;
     this.server = server;
     this.pid = api.servers().pid(server);
-    String url = api.servers().url(server);
-    this.listener = listener == null ? this::keep : listener;
-    try {
-      this.socket =
-          http.newWebSocketBuilder()
-              .header("Origin", url)
-              .connectTimeout(Duration.ofSeconds(2))
-              .buildAsync(URI.create(url.replace("http", "ws") + "/ws"), new Ear())
-              .get(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(e);
-    } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
-      throw new IOException("Cannot open a websocket to " + url + ": " + e);
-    }
+    this.line =
+        new Line(
+            http,
+            api.servers().url(server),
+            Line.ticket(api.user(), api.ticket()),
+            listener == null ? this::keep : listener);
     api.servers().browsers().add(this);
   }
 
@@ -115,28 +100,16 @@ final class Browser implements AutoCloseable {
 
   /** Also checks the process, because the JDK's websocket can miss that its server was killed. */
   boolean broken() {
-    return broken.get() || api.servers().pid(server) != pid;
+    return line.closed().isDone() || api.servers().pid(server) != pid;
   }
 
   /** Sends a message. Returns false if that fails; the message may have arrived nevertheless. */
   boolean say(String op, JsonObject data) {
-    JsonObject message = new JsonObject();
-    message.addProperty("op", op);
-    message.add("data", data);
-    message.addProperty("principal", api.user());
-    message.addProperty("ticket", api.ticket());
-    message.addProperty("roles", "[]");
     try {
-      socket.sendText(GSON.toJson(message), true).get(5, TimeUnit.SECONDS);
+      line.say(op, data);
       return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    } catch (java.util.concurrent.ExecutionException
-        | java.util.concurrent.TimeoutException
-        | CompletionException
-        | IllegalStateException e) {
-      broken.set(true);
+    } catch (CompletionException | IllegalStateException e) {
+      line.close();
       return false;
     }
   }
@@ -156,7 +129,7 @@ final class Browser implements AutoCloseable {
     synchronized (heard) {
       while (heard.stream().noneMatch(fits)) {
         long left = (end - System.nanoTime()) / 1_000_000;
-        if (left <= 0 || broken.get()) {
+        if (left <= 0 || line.closed().isDone()) {
           return false;
         }
         heard.wait(Math.min(left, 200));
@@ -197,35 +170,7 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    broken.set(true);
-    socket.abort();
+    line.close();
     api.servers().browsers().remove(this);
-  }
-
-  private final class Ear implements WebSocket.Listener {
-    private final StringBuilder message = new StringBuilder();
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      message.append(part);
-      if (last) {
-        String text = message.toString();
-        message.setLength(0);
-        listener.accept(text);
-      }
-      from.request(1);
-      return null;
-    }
-
-    @Override
-    public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-      broken.set(true);
-      return null;
-    }
-
-    @Override
-    public void onError(WebSocket from, Throwable error) {
-      broken.set(true);
-    }
   }
 }

@@ -173,7 +173,7 @@ public class AccessMatrixIT {
 
   @Test
   public void everyRestCallRequiresItsRight() throws Exception {
-    assumeFalse(PLAIN);
+    assumeFalse("needs a cluster", PLAIN);
     Map<String, List<String>> others = new HashMap<>();
     for (AccessRole role : AccessRole.values()) {
       others.putAll(role.permissions());
@@ -194,7 +194,7 @@ public class AccessMatrixIT {
   }
 
   private static void look(Look look) throws Exception {
-    assumeFalse(PLAIN);
+    assumeFalse("needs a cluster", PLAIN);
     try (Workers workers = new Workers(stage)) {
       look.at(new AccessOnlookers(stage, workers));
     }

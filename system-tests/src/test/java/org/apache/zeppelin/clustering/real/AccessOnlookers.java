@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Line;
 import org.apache.zeppelin.clustering.real.AccessMatrix.Row;
 import org.apache.zeppelin.clustering.real.AccessStage.Secret;
 import org.apache.zeppelin.clustering.real.AccessTry.Workers;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.client.Line;
 
 /**
  * Servers, users and notes for {@link AccessMatrixIT}.
@@ -156,7 +157,7 @@ final class AccessStage implements AutoCloseable {
   }
 
   /** Connects a browser that uses this ticket. */
-  Line line(int server, JsonObject ticket) {
+  Line line(int server, JsonObject ticket) throws IOException {
     return new Line(http, cluster.url(server), ticket);
   }
 

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Line;
 import org.apache.zeppelin.clustering.real.AccessMatrix.Row;
 import org.apache.zeppelin.clustering.real.AccessStage.Secret;
 

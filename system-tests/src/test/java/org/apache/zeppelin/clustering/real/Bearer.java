@@ -5,19 +5,16 @@ import static org.junit.Assert.assertFalse;
 
 import com.google.gson.JsonElement;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /** A program that has an API token. Checks that no answer gives it a session. */
 final class Bearer {
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Caller caller;
   final String id;
   final String secret;
 
@@ -27,9 +24,12 @@ final class Bearer {
   Bearer(JsonElement created) {
     this.id = created.getAsJsonObject().get("id").getAsString();
     this.secret = created.getAsJsonObject().get("token").getAsString();
+    this.caller =
+        new Caller(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build())
+            .withToken(secret);
   }
 
-  /** Creates a token at server 1. A new cluster refuses that until it has raised its format. */
+  /** Creates a token at server 1. */
   static Bearer of(RealCluster user) throws IOException, InterruptedException {
     return user.await(
         "a token",
@@ -43,15 +43,7 @@ final class Bearer {
 
   HttpResponse<String> send(String method, String url, String path, String json)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        http.send(
-            HttpRequest.newBuilder(URI.create(url + "/api" + path))
-                .timeout(Duration.ofMinutes(3))
-                .header("Authorization", "Bearer " + secret)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(json))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = caller.send(method, url + "/api" + path, Caller.JSON, json, 180);
     List<String> cookies = answer.headers().allValues("Set-Cookie");
     assertFalse(path + " sets " + cookies, cookies.toString().contains("JSESSIONID"));
     return answer;

@@ -5,16 +5,13 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.WebSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Line;
 
 /** Simulates a browser: sends websocket messages to a server, and records all that it receives. */
 public final class Browser implements AutoCloseable {
@@ -24,8 +21,7 @@ public final class Browser implements AutoCloseable {
   private final RealCluster cluster;
   private final List<JsonObject> heard = new CopyOnWriteArrayList<>();
   private final List<Long> arrivals = new CopyOnWriteArrayList<>();
-  private final JsonObject ticket;
-  private final WebSocket socket;
+  private final Line line;
 
   private Browser(RealCluster cluster, int server) throws IOException, InterruptedException {
     this(cluster, cluster.url(server), cluster.get(server, "/security/ticket").getAsJsonObject());
@@ -33,30 +29,20 @@ public final class Browser implements AutoCloseable {
 
   /** Connects to the URL of a server or load balancer, with the ticket of a user. */
   Browser(RealCluster cluster, String url, String principal, String ticket) throws IOException {
-    this(cluster, url, shown(principal, ticket));
-  }
-
-  private static JsonObject shown(String principal, String ticket) {
-    JsonObject shown = new JsonObject();
-    shown.addProperty("principal", principal);
-    shown.addProperty("ticket", ticket);
-    shown.addProperty("roles", "[]");
-    return shown;
+    this(cluster, url, Line.ticket(principal, ticket));
   }
 
   private Browser(RealCluster cluster, String url, JsonObject ticket) throws IOException {
     this.cluster = cluster;
-    this.ticket = ticket;
-    try {
-      this.socket =
-          HttpClient.newHttpClient()
-              .newWebSocketBuilder()
-              .header("Origin", url)
-              .buildAsync(URI.create(url.replace("http", "ws") + "/ws"), new Ear(heard, arrivals))
-              .join();
-    } catch (CompletionException e) {
-      throw new IOException("Cannot open a websocket to " + url, e.getCause());
-    }
+    this.line =
+        new Line(
+            HttpClient.newHttpClient(),
+            url,
+            ticket,
+            message -> {
+              arrivals.add(System.nanoTime());
+              heard.add(GSON.fromJson(message, JsonObject.class));
+            });
   }
 
   /** Connects to a URL with the ticket of a user. */
@@ -124,20 +110,15 @@ public final class Browser implements AutoCloseable {
   }
 
   void say(String op, JsonObject data, String mark, String run) {
-    JsonObject message = new JsonObject();
+    JsonObject message = line.message(op, data);
     message.addProperty("clusterRun", run);
     message.addProperty("cluster", mark);
-    message.addProperty("op", op);
-    message.add("data", data);
-    for (String part : new String[] {"principal", "ticket", "roles"}) {
-      message.add(part, ticket.get(part));
-    }
     send(message);
   }
 
   /** Sends the message unchanged. No ticket is added. */
-  public synchronized void send(JsonObject message) {
-    socket.sendText(GSON.toJson(message), true).join();
+  public void send(JsonObject message) {
+    line.send(message);
   }
 
   /** Returns all messages received so far, in order. */
@@ -204,30 +185,6 @@ public final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    socket.abort();
-  }
-
-  /** Joins the parts of each message. */
-  private static final class Ear implements WebSocket.Listener {
-    private final List<JsonObject> heard;
-    private final List<Long> arrivals;
-    private final StringBuilder message = new StringBuilder();
-
-    private Ear(List<JsonObject> heard, List<Long> arrivals) {
-      this.heard = heard;
-      this.arrivals = arrivals;
-    }
-
-    @Override
-    public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
-      message.append(part);
-      if (last) {
-        arrivals.add(System.nanoTime());
-        heard.add(GSON.fromJson(message.toString(), JsonObject.class));
-        message.setLength(0);
-      }
-      socket.request(1);
-      return null;
-    }
+    line.close();
   }
 }

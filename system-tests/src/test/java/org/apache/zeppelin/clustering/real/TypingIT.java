@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.client.Line;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;

@@ -5,20 +5,18 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.WebSocket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.client.Line;
 
 /**
  * A browser for benchmarks. It stores no messages, only the arrival times of expected ones.
@@ -33,8 +31,7 @@ final class Watcher implements AutoCloseable {
   private static final List<String> ERRORS =
       List.of("\"op\":\"ERROR_INFO\"", "\"op\":\"AUTH_INFO\"");
 
-  private final WebSocket socket;
-  private final JsonObject ticket;
+  private final Line line;
   private final List<Expected> expected = new CopyOnWriteArrayList<>();
 
   /** Gets messages only if {@link #scripted}. Otherwise it has nothing to wait for. */
@@ -43,14 +40,9 @@ final class Watcher implements AutoCloseable {
   private volatile boolean scripted;
   private volatile boolean failsOnErrors;
 
-  Watcher(HttpClient http, RealCluster cluster, int server, JsonObject ticket) {
-    String url = cluster.url(server);
-    this.ticket = ticket;
-    this.socket =
-        http.newWebSocketBuilder()
-            .header("Origin", url)
-            .buildAsync(URI.create(url.replace("http", "ws") + "/ws"), new Ear())
-            .join();
+  Watcher(HttpClient http, RealCluster cluster, int server, JsonObject ticket) throws IOException {
+    this.line = new Line(http, cluster.url(server), ticket, this::receive);
+    line.closed().thenAccept(why -> lost(new IOException("The connection was closed: " + why)));
     pingLater();
   }
 
@@ -58,7 +50,7 @@ final class Watcher implements AutoCloseable {
   void useScript() throws IOException, InterruptedException {
     scripted = true;
     CompletableFuture<Long> greeted = next("!ready");
-    send(PageProtocol.HELLO);
+    line.send(PageProtocol.HELLO);
     at(greeted);
   }
 
@@ -77,7 +69,7 @@ final class Watcher implements AutoCloseable {
     CompletableFuture.delayedExecutor(PING_SECONDS, TimeUnit.SECONDS)
         .execute(
             () -> {
-              if (!socket.isOutputClosed()) {
+              if (!line.closed().isDone()) {
                 say("PING", null);
                 pingLater();
               }
@@ -162,20 +154,11 @@ final class Watcher implements AutoCloseable {
   }
 
   private synchronized void say(String op, JsonObject data) {
-    JsonObject message = new JsonObject();
-    message.addProperty("op", op);
-    message.add("data", data);
-    message.add("principal", ticket.get("principal"));
-    message.add("ticket", ticket.get("ticket"));
-    message.add("roles", ticket.get("roles"));
+    JsonObject message = line.message(op, data);
     if (scripted) {
       script.mark(message);
     }
-    send(GSON.toJson(message));
-  }
-
-  private synchronized void send(String text) {
-    socket.sendText(text, true).join();
+    line.send(message);
   }
 
   /** The arrival time ({@link System#nanoTime}) of the next message that contains all parts. */
@@ -204,7 +187,35 @@ final class Watcher implements AutoCloseable {
 
   @Override
   public void close() {
-    socket.abort();
+    line.close();
+  }
+
+  private void receive(String whole) {
+    long now = System.nanoTime();
+    try {
+      Optional<String> message = scripted ? script.receive(whole) : Optional.of(whole);
+      // Some Zeppelin releases write a space after the colon.
+      message.ifPresent(present -> hear(present.replace("\": ", "\":"), now));
+    } catch (IOException e) {
+      lost(e);
+    }
+  }
+
+  private void hear(String message, long now) {
+    if (failsOnErrors && ERRORS.stream().anyMatch(message::contains)) {
+      lost(new IOException(message));
+    }
+    for (Expected each : expected) {
+      if (each.parts.stream().allMatch(message::contains)) {
+        expected.remove(each);
+        each.reader.accept(message);
+        each.came.complete(now);
+      }
+    }
+  }
+
+  private void lost(Throwable why) {
+    expected.forEach(each -> each.came.completeExceptionally(why));
   }
 
   private static final class Expected {
@@ -215,58 +226,6 @@ final class Watcher implements AutoCloseable {
     Expected(Consumer<String> reader, String... parts) {
       this.reader = reader;
       this.parts = Arrays.asList(parts);
-    }
-  }
-
-  /** Joins the parts of each message. */
-  private final class Ear implements WebSocket.Listener {
-    private final StringBuilder text = new StringBuilder();
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      text.append(part);
-      if (last) {
-        long now = System.nanoTime();
-        String whole = text.toString();
-        text.setLength(0);
-        try {
-          Optional<String> message = scripted ? script.receive(whole) : Optional.of(whole);
-          // Some Zeppelin releases write a space after the colon.
-          message.ifPresent(present -> hear(present.replace("\": ", "\":"), now));
-        } catch (IOException e) {
-          lost(e);
-        }
-      }
-      from.request(1);
-      return null;
-    }
-
-    private void hear(String message, long now) {
-      if (failsOnErrors && ERRORS.stream().anyMatch(message::contains)) {
-        lost(new IOException(message));
-      }
-      for (Expected each : expected) {
-        if (each.parts.stream().allMatch(message::contains)) {
-          expected.remove(each);
-          each.reader.accept(message);
-          each.came.complete(now);
-        }
-      }
-    }
-
-    @Override
-    public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-      lost(new IOException("The server closed the connection: " + code + " " + reason));
-      return null;
-    }
-
-    @Override
-    public void onError(WebSocket from, Throwable error) {
-      lost(error);
-    }
-
-    private void lost(Throwable why) {
-      expected.forEach(each -> each.came.completeExceptionally(why));
     }
   }
 }

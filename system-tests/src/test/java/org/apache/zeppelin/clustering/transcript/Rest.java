@@ -7,41 +7,36 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSyntaxException;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.real.RealCluster;
 
 /** Sends REST requests as one user. Errors are returned as answers. */
 final class Rest {
 
   private static final Gson GSON = new Gson();
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final long SECONDS = 60;
 
-  private final HttpClient http = HttpClient.newHttpClient();
   private final RealCluster cluster;
   private final String user;
-  private final String cookie;
-  private final String ticket;
+  private final Caller caller;
 
   /** Creates a client without a login. */
   Rest(RealCluster cluster) {
-    this(cluster, "anonymous", "", "anonymous");
+    this(cluster, "anonymous", new Caller(HttpClient.newHttpClient()));
   }
 
-  private Rest(RealCluster cluster, String user, String cookie, String ticket) {
+  private Rest(RealCluster cluster, String user, Caller caller) {
     this.cluster = cluster;
     this.user = user;
-    this.cookie = cookie;
-    this.ticket = ticket;
+    this.caller = caller;
   }
 
   /** Returns a client for a user with this cookie and ticket. */
   Rest as(String name, String hisCookie, String hisTicket) {
-    return new Rest(cluster, name, hisCookie, hisTicket);
+    return new Rest(cluster, name, caller.withCookie(hisCookie, hisTicket));
   }
 
   String user() {
@@ -50,7 +45,7 @@ final class Rest {
 
   /** The ticket for websocket messages. */
   String ticket() {
-    return ticket;
+    return caller.ticket();
   }
 
   /**
@@ -60,26 +55,14 @@ final class Rest {
    */
   Rest login(int server, String name, String password, Consumer<Answer> told)
       throws InterruptedException {
-    String form = "userName=" + name + "&password=" + password;
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(cluster.url(server) + "/api/login"))
-            .timeout(TIMEOUT)
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form))
-            .build();
     try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          caller.withCookie("", "").requestLogin(cluster.url(server), name, password, SECONDS);
       Answer answer = new Answer(response.statusCode(), parse(response.body()));
       told.accept(answer);
-      if (!answer.body().isJsonObject()) {
-        return as(name, "", "");
-      }
-      String session =
-          response.headers().allValues("Set-Cookie").stream()
-              .filter(c -> c.startsWith("JSESSIONID=") && !c.contains("deleteMe"))
-              .map(c -> c.split(";", 2)[0])
-              .reduce("", (first, second) -> second);
-      return as(name, session, answer.body().getAsJsonObject().get("ticket").getAsString());
+      return answer.body().isJsonObject()
+          ? new Rest(cluster, name, caller.of(response))
+          : as(name, "", "");
     } catch (IOException e) {
       told.accept(noAnswer(e));
       return as(name, "", "");
@@ -93,22 +76,13 @@ final class Rest {
 
   /** Sends a request. A string is sent unchanged, other bodies as JSON, and null as no body. */
   Answer ask(int server, String method, String path, Object body) throws InterruptedException {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(cluster.url(server) + "/api" + path)).timeout(TIMEOUT);
-    if (!cookie.isEmpty()) {
-      request.header("Cookie", cookie);
-    }
-    if (body == null) {
-      request.method(method, HttpRequest.BodyPublishers.noBody());
-    } else {
-      String json = body instanceof String ? (String) body : GSON.toJson(body);
-      request
-          .header("Content-Type", "application/json")
-          .method(method, HttpRequest.BodyPublishers.ofString(json));
-    }
+    String address = cluster.url(server) + "/api" + path;
+    String json = body instanceof String ? (String) body : GSON.toJson(body);
     try {
       HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+          body == null
+              ? caller.send(method, address, null, "", SECONDS)
+              : caller.send(method, address, Caller.JSON, json, SECONDS);
       return new Answer(response.statusCode(), parse(response.body()));
     } catch (IOException e) {
       return noAnswer(e);
