@@ -3,6 +3,7 @@
 <!--
   All settings of zeppelin-cluster, with their defaults. The twelve common ones come first. To
   change one, copy it to Zeppelin's conf/zeppelin-site.xml or use install.sh, and restart the server.
+  This file is generated from Settings.java. docs/settings.md describes the forms of values.
 
   zeppelin.cluster.addr is required. Without it, Zeppelin runs as if the module were not installed.
   A server that other machines can reach also needs a secret or certificates.
@@ -17,37 +18,37 @@
 -->
 <configuration>
 
-  <!-- Common settings. Most clusters need no others. -->
+  <!-- Common settings -->
 
   <property>
     <name>zeppelin.cluster.addr</name>
     <value></value>
-    <description>The servers of the cluster: host:port,host:port,... Each port is the Raft port, on
-      which the server replicates the metadata. A cluster of three servers works while one is down,
-      one of five while two are down. This setting determines only the first members of the
-      cluster. To add or remove servers later, see docs/operations.md. On a new server, list this
-      server and at least one member.</description>
+    <description>Per server. The servers of the cluster: host:port,host:port,... Each port is the
+      Raft port, on which the server replicates the metadata. A cluster of three servers works while
+      one is down, one of five while two are down. This setting determines only the first members of
+      the cluster. To add or remove servers later, see docs/operations.md. On a new server, list
+      this server and at least one member.</description>
   </property>
   <property>
     <name>zeppelin.cluster.secret.file</name>
     <value></value>
-    <description>File with a secret that all servers share, relative to Zeppelin's home. With it,
-      servers encrypt their connections and accept only servers that have it. The secret must have
-      at least 20 characters: create it with 'openssl rand -base64 32'. Only Zeppelin's user and
-      group may have access to the file.</description>
+    <description>Per server. File with a secret that all servers share, relative to Zeppelin's
+      home. With it, servers encrypt their connections and accept only servers that have it. The
+      secret must have at least 20 characters: create it with 'openssl rand -base64 32'. Only
+      Zeppelin's user and group may have access to the file.</description>
   </property>
   <property>
     <name>zeppelin.cluster.dir</name>
     <value>cluster</value>
-    <description>Per server: the directory of the replicated metadata and, unless the servers share
-      a storage, of all notes and their revisions. A relative path starts at Zeppelin's home. Do not
-      delete it. docs/storage.md describes backup and recovery.</description>
+    <description>Per server. The directory of the replicated metadata and, unless the servers
+      share a storage, of all notes and their revisions. A relative path starts at Zeppelin's home.
+      Do not delete it. docs/storage.md describes backup and recovery.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.storage</name>
     <value>auto</value>
-    <description>Where the notes are. "own": on the disks of the servers, in the directory notes of
-      zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
+    <description>Where the notes are. "own": on the disks of the servers, in the directory notes
+      of zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
       "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is a
       directory that no cluster shares yet, otherwise "shared". All servers must use the same
       storage.</description>
@@ -55,7 +56,7 @@
   <property>
     <name>zeppelin.cluster.backup.dir</name>
     <value></value>
-    <description>Per server: the directory to which this server writes scheduled backups, relative
+    <description>Per server. The directory to which this server writes scheduled backups, relative
       to Zeppelin's home. Use another disk. If empty, there are none. Not used with a shared
       storage.</description>
   </property>
@@ -69,14 +70,13 @@
   <property>
     <name>zeppelin.cluster.idle.timeout.ms</name>
     <value>0</value>
-    <description>An interpreter process is stopped after this time without use, in milliseconds, and
-      its variables are lost. An interpreter property of the same name overrides it. 0:
-      never.</description>
+    <description>An interpreter process is stopped after this time without use, and its variables
+      are lost. 0: never.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.user.memory.mb</name>
     <value>0</value>
-    <description>Maximum memory, in MB, of all interpreter processes that were started for one user,
+    <description>Maximum memory of all interpreter processes that were started for one user,
       including starts under way. A process counts with its measured or its expected memory,
       whichever is higher (docs/sizing.md). A start beyond the limit fails, unless it is the user's
       only process. 0: no limit.</description>
@@ -91,18 +91,18 @@
   <property>
     <name>zeppelin.cluster.cron.runs.max</name>
     <value>10</value>
-    <description>How many scheduled runs this server executes at a time. Further ones wait for their
-      turn, without a time limit. Runs that it continues or starts again do not count.
-      Each run starts its own interpreter processes. Choose a number for
-      which the servers have room: a start fails after zeppelin.cluster.placement.wait.ms without
-      room, or after zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
+    <description>Per server. How many scheduled runs this server executes at a time. Further ones
+      wait for their turn, without a time limit. Runs that it continues or starts again do not
+      count. Each run starts its own interpreter processes. Choose a number for which the servers
+      have room: a start fails after zeppelin.cluster.placement.wait.ms without room, or after
+      zeppelin.interpreter.connect.timeout on an overloaded machine.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.url.file</name>
     <value></value>
-    <description>File with the URL to which ended runs of notes are posted as JSON, relative to
-      Zeppelin's home. The URL can hold a secret. Set it on all servers; they read it at their
-      start. Empty: no webhook.</description>
+    <description>Per server. File with the URL to which ended runs of notes are posted as JSON,
+      relative to Zeppelin's home. The URL can hold a secret. Set it on all servers; they read it at
+      their start. Empty: no webhook.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.url</name>
@@ -118,30 +118,31 @@
   <property>
     <name>zeppelin.cluster.server</name>
     <value></value>
-    <description>Per server: the entry of this server in zeppelin.cluster.addr. Empty: the entry
+    <description>Per server. The entry of this server in zeppelin.cluster.addr. Empty: the entry
       with an address of this machine. Required if several servers run on one machine.</description>
   </property>
   <property>
     <name>zeppelin.cluster.members.file</name>
     <value></value>
-    <description>File with all servers that the cluster should have, one host:port in a line, as in
-      the Helm chart. Replace it in one step. The leader adds listed servers when they run, and
-      removes the others when they are drained or down. A new cluster forms only if no listed
-      server has data. A listed server that was removed renames its zeppelin.cluster.dir and exits;
-      at its next start, it joins as a new one. With this file, zeppelin.cluster.server can be
-      missing in zeppelin.cluster.addr; such a server never forms a cluster.</description>
+    <description>Per server. File with all servers that the cluster should have, one host:port in
+      a line, as in the Helm chart. Replace it in one step. The leader adds listed servers when they
+      run, and removes the others when they are drained or down. A new cluster forms only if no
+      listed server has data. A listed server that was removed renames its zeppelin.cluster.dir and
+      exits; at its next start, it joins as a new one. With this file, zeppelin.cluster.server can
+      be missing in zeppelin.cluster.addr; such a server never forms a cluster.</description>
   </property>
   <property>
     <name>zeppelin.cluster.bind</name>
     <value></value>
-    <description>Per server: the address on which the Raft port and the service port listen. Empty:
-      the host of this server in zeppelin.cluster.addr. If /etc/hosts gives this name a loopback
-      address, ports with TLS listen on all addresses, unless the other servers are on loopback too.</description>
+    <description>Per server. The address on which the Raft port and the service port listen.
+      Empty: the host of this server in zeppelin.cluster.addr. If /etc/hosts gives this name a
+      loopback address, ports with TLS listen on all addresses, unless the other servers are on
+      loopback too.</description>
   </property>
   <property>
     <name>zeppelin.cluster.service.port</name>
     <value>0</value>
-    <description>Per server: the service port, for calls between servers. 0: the Raft port plus
+    <description>Per server. The service port, for calls between servers. 0: the Raft port plus
       1000.</description>
   </property>
   <property>
@@ -153,76 +154,75 @@
   <property>
     <name>zeppelin.cluster.labels</name>
     <value></value>
-    <description>Per server: labels of this server, separated by commas. An interpreter can require
-      labels with its property zeppelin.cluster.placement.labels.</description>
+    <description>Per server. Labels of this server, separated by commas. An interpreter can
+      require labels with its property zeppelin.cluster.placement.labels.</description>
   </property>
   <property>
     <name>zeppelin.cluster.weight</name>
-    <value>1.0</value>
-    <description>Per server: relative share of the interpreter processes that this server gets. A
+    <value>1</value>
+    <description>Per server. Relative share of the interpreter processes that this server gets. A
       server with 2.0 gets about twice as many as one with 1.0.</description>
   </property>
   <property>
     <name>zeppelin.cluster.processes.max</name>
     <value>0</value>
-    <description>Per server: maximum number of interpreter processes that this server manages. 0:
+    <description>Per server. Maximum number of interpreter processes that this server manages. 0:
       zeppelin.cluster.placement.max applies.</description>
   </property>
 
-  <!-- Security: PEM files or Java key stores instead of the shared secret. See docs/security.md.
-       Relative file names start at Zeppelin's home. -->
+  <!-- Security -->
 
   <property>
     <name>zeppelin.cluster.tls.certificate</name>
     <value></value>
-    <description>Per server: PEM file with the certificate of this server, followed by intermediate
-      certificates. The subjectAltName must contain the host of this server in
+    <description>Per server. PEM file with the certificate of this server, followed by
+      intermediate certificates. The subjectAltName must contain the host of this server in
       zeppelin.cluster.addr.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.key</name>
     <value></value>
-    <description>Per server: PEM file with the private key of the certificate. Supported formats:
+    <description>Per server. PEM file with the private key of the certificate. Supported formats:
       PKCS#8, also encrypted, and unencrypted PKCS#1 or SEC 1. Only Zeppelin's user and group may
       have access to the file.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.authority</name>
     <value></value>
-    <description>PEM file with the certificates of the authorities that certify the servers of this
-      cluster.</description>
+    <description>Per server. PEM file with the certificates of the authorities that certify the
+      servers of this cluster.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.keystore</name>
     <value></value>
-    <description>Per server: Java key store (PKCS#12 or JKS) with the private key and the
+    <description>Per server. Java key store (PKCS#12 or JKS) with the private key and the
       certificate of this server, instead of the PEM files. Only Zeppelin's user and group may have
       access to the file.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.truststore</name>
     <value></value>
-    <description>Java key store with the certificates of the authorities, for use with
+    <description>Per server. Java key store with the certificates of the authorities, for use with
       zeppelin.cluster.tls.keystore.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.password.file</name>
     <value></value>
-    <description>File with the password of both key stores, or of the encrypted PEM key. Only
-      Zeppelin's user and group may have access to the file.</description>
+    <description>Per server. File with the password of both key stores, or of the encrypted PEM
+      key. Only Zeppelin's user and group may have access to the file.</description>
   </property>
   <property>
     <name>zeppelin.cluster.tls.reload.ms</name>
-    <value>10000</value>
-    <description>Interval, in milliseconds, at which a server checks whether the files with its
-      secret, keys and certificates have changed. New connections use the new content.</description>
+    <value>10s</value>
+    <description>Per server. Interval at which a server checks whether the files with its secret,
+      keys and certificates have changed. New connections use the new content.</description>
   </property>
   <property>
     <name>zeppelin.cluster.insecure</name>
     <value>false</value>
-    <description>true: the server starts without a secret or certificates even if other machines can
-      reach its ports. Everybody who can reach these ports can then run code on the
-      server.</description>
+    <description>Per server. true: the server starts without a secret or certificates even if
+      other machines can reach its ports. Everybody who can reach these ports can then run code on
+      the server.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.conf.environment</name>
@@ -243,12 +243,12 @@
   <property>
     <name>zeppelin.cluster.interpreter.tunnels.max</name>
     <value>512</value>
-    <description>Maximum number of connections to interpreter processes on this machine that a
-      server forwards for other servers. Each connection needs two threads. A running paragraph
-      needs one or two connections.</description>
+    <description>Per server. Maximum number of connections to interpreter processes on this
+      machine that a server forwards for other servers. Each connection needs two threads. A running
+      paragraph needs one or two connections.</description>
   </property>
 
-  <!-- Placement: the server on which an interpreter process starts -->
+  <!-- Placement of interpreter processes -->
 
   <property>
     <name>zeppelin.cluster.placement.policy</name>
@@ -261,18 +261,18 @@
   </property>
   <property>
     <name>zeppelin.cluster.placement.weight.cpu</name>
-    <value>1.0</value>
+    <value>1</value>
     <description>Weight of the CPU usage (0 to 1) in the load of a server. All policies except
       spread use the load.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.weight.memory</name>
-    <value>1.0</value>
+    <value>1</value>
     <description>Weight of the memory usage (0 to 1) in the load of a server.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.weight.processes</name>
-    <value>1.0</value>
+    <value>1</value>
     <description>Weight of the number of interpreter processes per core in the load of a
       server.</description>
   </property>
@@ -292,8 +292,8 @@
   <property>
     <name>zeppelin.cluster.placement.threshold.together</name>
     <value>1</value>
-    <description>For the policy together: CPU and memory usage, 0 to 1, above which a process starts
-      away from its home. 1: only the two thresholds above apply.</description>
+    <description>For the policy together: CPU and memory usage, 0 to 1, above which a process
+      starts away from its home. 1: only the two thresholds above apply.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.max</name>
@@ -315,28 +315,25 @@
   </property>
   <property>
     <name>zeppelin.cluster.placement.wait.ms</name>
-    <value>600000</value>
-    <description>How long, in milliseconds, a start waits for a server with free capacity before it
+    <value>10min</value>
+    <description>How long a start waits for a server with free capacity before it
       fails.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.recheck.ms</name>
-    <value>1000</value>
-    <description>Interval, in milliseconds, at which a waiting start checks the servers
+    <value>1s</value>
+    <description>Per server. Interval at which a waiting start checks the servers
       again.</description>
   </property>
   <property>
     <name>zeppelin.cluster.memory.reserve.mb</name>
-    <value>256</value>
-    <description>Memory, in MB, that interpreter processes must leave free on the machine or in the
-      container; at most a tenth of its memory. The server kills the process that grows into this
-      reserve (docs/sizing.md). 0: only the kernel kills when memory runs out.</description>
+    <value>256MB</value>
+    <description>Per server. Memory that interpreter processes must leave free on the machine or
+      in the container; at most a tenth of its memory. The server kills the process that grows into
+      this reserve (docs/sizing.md). 0: only the kernel kills when memory runs out.</description>
   </property>
-  <!-- zeppelin.cluster.placement.labels is a property of an interpreter, not a setting of a server.
-       Its value is a list of labels, separated by commas. The interpreter process starts only on
-       servers that have all these labels (zeppelin.cluster.labels). -->
 
-  <!-- Idle and warm interpreter processes: see docs/operations.md -->
+  <!-- Idle and warm interpreter processes -->
 
   <property>
     <name>zeppelin.cluster.idle.cpu.percent</name>
@@ -347,27 +344,25 @@
   <property>
     <name>zeppelin.cluster.idle.evict.ms</name>
     <value>0</value>
-    <description>After this time without use, an interpreter process may be stopped for a start that
-      waits for memory. An interpreter property of the same name overrides it. 0:
-      never.</description>
+    <description>After this time without use, an interpreter process may be stopped for a start
+      that waits for memory. 0: never.</description>
   </property>
   <property>
     <name>zeppelin.cluster.idle.warm.timeout.ms</name>
-    <value>600000</value>
+    <value>10min</value>
     <description>A warm process that nobody has used is stopped after this time, counted from the
-      time for which it was started. An interpreter property of the same name overrides it. 0:
-      never.</description>
+      time for which it was started. 0: never.</description>
   </property>
   <property>
     <name>zeppelin.cluster.idle.notice.ms</name>
-    <value>900000</value>
-    <description>Users get a notice in their notes this long before an idle process may be stopped,
-      but not before half of the limit has passed.</description>
+    <value>15min</value>
+    <description>Users get a notice in their notes this long before an idle process may be
+      stopped, but not before half of the limit has passed.</description>
   </property>
   <property>
     <name>zeppelin.cluster.idle.check.ms</name>
-    <value>5000</value>
-    <description>Time between two checks of idle processes. At least 100.</description>
+    <value>5s</value>
+    <description>Per server. Time between two checks of idle processes.</description>
   </property>
   <property>
     <name>zeppelin.cluster.warm.memory.fraction</name>
@@ -377,18 +372,17 @@
   </property>
   <property>
     <name>zeppelin.cluster.warm.lead.ms</name>
-    <value>90000</value>
-    <description>How long, in milliseconds, before a scheduled run its processes are warmed. 0:
-      never.</description>
+    <value>90s</value>
+    <description>How long before a scheduled run its processes are warmed. 0: never.</description>
   </property>
   <property>
     <name>zeppelin.cluster.warm.timeout.ms</name>
-    <value>300000</value>
-    <description>How long, in milliseconds, a warm process may take to open its interpreters and
-      run its warm-up code. Then it is ended.</description>
+    <value>5min</value>
+    <description>How long a warm process may take to open its interpreters and run its warm-up
+      code. Then it is ended.</description>
   </property>
 
-  <!-- Notes and backups: see docs/storage.md -->
+  <!-- Notes and backups -->
 
   <property>
     <name>zeppelin.cluster.notes.max</name>
@@ -399,79 +393,81 @@
   </property>
   <property>
     <name>zeppelin.cluster.import.max.bytes</name>
-    <value>33554432</value>
+    <value>32MB</value>
     <description>Size of the largest file that the command "import" accepts. The server holds
       several copies of the file in memory, so raise the heap with this limit.</description>
   </property>
   <property>
     <name>zeppelin.cluster.page.failover</name>
     <value>true</value>
-    <description>Whether a script in Zeppelin's pages keeps typed text and moves the page to another
-      server after a failure. With false, a page loads its note again when a server stops, and loses
-      the text that it has not sent.</description>
+    <description>Whether a script in Zeppelin's pages keeps typed text and moves the page to
+      another server after a failure. With false, a page loads its note again when a server stops,
+      and loses the text that it has not sent.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.idle.ms</name>
-    <value>300000</value>
-    <description>How long, in milliseconds, a server owns a note that no browser shows and in which
-      nothing runs. Then another server can become the owner.</description>
+    <value>5min</value>
+    <description>How long a server owns a note that no browser shows and in which nothing runs.
+      Then another server can become the owner.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.move.ms</name>
-    <value>10000</value>
-    <description>How long, in milliseconds, one page must be the only user of a note before the
-      server of that page becomes the owner. This saves the forwarding of its messages. With 0, notes
-      do not follow their pages.</description>
+    <value>10s</value>
+    <description>How long one page must be the only user of a note before the server of that page
+      becomes the owner. This saves the forwarding of its messages. With 0, notes do not follow
+      their pages.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.idle.max.bytes</name>
-    <value>67108864</value>
-    <description>Maximum estimated memory, in bytes, of the unused notes that one server owns.
+    <value>64MB</value>
+    <description>Per server. Maximum estimated memory of the unused notes that one server owns.
       Beyond it, the server releases the least recently used ones at once.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
     <value>notebook-copy</value>
-    <description>Directory in which a server without a shared storage keeps a copy of
-      all notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin without this module can
-      use it as its zeppelin.notebook.dir. If empty, there is no copy.</description>
+    <description>Per server. Directory in which a server without a shared storage keeps a copy of
+      all notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin without this module
+      can use it as its zeppelin.notebook.dir. If empty, there is no copy. Zeppelin ignores an empty
+      value in zeppelin-site.xml, so set that with install.sh.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.former.check.ms</name>
-    <value>60000</value>
-    <description>Time between two searches for new or changed files in zeppelin.notebook.dir after
-      its import, in milliseconds, for each 1,000 files. Not used with a shared storage.</description>
+    <value>1min</value>
+    <description>Per server. Time between two searches for new or changed files in
+      zeppelin.notebook.dir after its import for each 1,000 files. Not used with a shared
+      storage.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.free.min.bytes</name>
-    <value>1073741824</value>
-    <description>Free disk space, in bytes, that is reserved for the metadata of the cluster. With
-      less free space, a server stores no notes. Not used with a shared storage.
-    </description>
+    <value>1GB</value>
+    <description>Per server. Free disk space that is reserved for the metadata of the cluster.
+      With less free space, a server stores no notes. Not used with a shared storage.</description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.interval.ms</name>
-    <value>86400000</value>
-    <description>Time between scheduled backups, in milliseconds.</description>
+    <value>1d</value>
+    <description>Per server. Time between scheduled backups.</description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.kept</name>
     <value>2</value>
-    <description>Number of scheduled backups that are kept, at least 2. Each backup replaces the
+    <description>Per server. Number of scheduled backups that are kept. Each backup replaces the
       oldest one.</description>
   </property>
 
-  <!-- Git mirror: see docs/git.md -->
+  <!-- Git mirror -->
 
   <property>
     <name>zeppelin.cluster.mirror.branch</name>
     <value>zeppelin-cluster</value>
-    <description>Branch of the mirror. The mirror replaces or removes all its .zpln files.</description>
+    <description>Branch of the mirror. The mirror replaces or removes all its .zpln
+      files.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.user</name>
     <value>git</value>
-    <description>User name for the remote of the mirror.</description>
+    <description>Per server. User name for the remote of the mirror.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.email</name>
@@ -482,234 +478,231 @@
   <property>
     <name>zeppelin.cluster.mirror.password.file</name>
     <value></value>
-    <description>File with the password or token for the remote of the mirror, relative to
-      Zeppelin's home. It is read for each connection.</description>
+    <description>Per server. File with the password or token for the remote of the mirror,
+      relative to Zeppelin's home. It is read for each connection.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.ssh.config.file</name>
     <value></value>
-    <description>Configuration of the program ssh for an SSH remote of the mirror, relative to
-      Zeppelin's home. If empty, ssh uses ~/.ssh of Zeppelin's user.</description>
+    <description>Per server. Configuration of the program ssh for an SSH remote of the mirror,
+      relative to Zeppelin's home. If empty, ssh uses ~/.ssh of Zeppelin's user.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.interval.ms</name>
-    <value>60000</value>
-    <description>Time between two pushes to the mirror, in milliseconds.</description>
+    <value>1min</value>
+    <description>Time between two pushes to the mirror.</description>
   </property>
   <property>
     <name>zeppelin.cluster.mirror.timeout.ms</name>
-    <value>60000</value>
-    <description>A push fails if the remote is silent for this time, in milliseconds.</description>
+    <value>1min</value>
+    <description>Per server. A push fails if the remote is silent for this time.</description>
   </property>
 
-  <!-- Schedules, runs and the webhook: see docs/runs.md -->
+  <!-- Schedules, runs and the webhook -->
 
   <property>
     <name>zeppelin.cluster.cron.wait.ms</name>
-    <value>2000</value>
-    <description>How long, in milliseconds, the other servers wait until the owner of a scheduled
-      note runs it. Then they ask the owner to run it.</description>
+    <value>2s</value>
+    <description>How long the other servers wait until the owner of a scheduled note runs it. Then
+      they ask the owner to run it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.outcomes</name>
     <value>failed,missed,overdue,waiting</value>
     <description>The webhook reports runs with these outcomes: succeeded, failed, cancelled,
-      skipped, missed. With overdue and waiting, it also reports late runs before their end.</description>
+      skipped, missed. With overdue and waiting, it also reports late runs before their
+      end.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.triggers</name>
     <value>schedule,rest,cluster</value>
-    <description>The webhook reports runs that were started in these ways: schedule, rest, browser,
-      paragraph (z.runNote), cluster (/api/cluster/runs, the page and the command).</description>
+    <description>The webhook reports runs that were started in these ways: schedule, rest,
+      browser, paragraph (z.runNote), cluster (/api/cluster/runs, the page and the
+      command).</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.timeout.ms</name>
-    <value>10000</value>
-    <description>How long the webhook waits for an answer, in milliseconds.</description>
+    <value>10s</value>
+    <description>Per server. How long the webhook waits for an answer.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.retry.ms</name>
-    <value>5000</value>
-    <description>Pause before the second attempt to deliver a run, in milliseconds. Each further
-      pause is twice as long.</description>
+    <value>5s</value>
+    <description>Per server. Pause before the second attempt to deliver a run. Each further pause
+      is twice as long.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.attempts.max</name>
     <value>6</value>
-    <description>Maximum number of attempts to deliver a run.</description>
+    <description>Per server. Maximum number of attempts to deliver a run.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.queue.max</name>
     <value>2000</value>
-    <description>Maximum number of undelivered runs in the memory of a server. Further runs are not
-      reported.</description>
+    <description>Per server. Maximum number of undelivered runs in the memory of a server. Further
+      runs are not reported.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.timeout.ms</name>
     <value>0</value>
-    <description>Time limit of a run of a whole note, in milliseconds. The run then fails, and its
-      paragraph is cancelled. 0: no limit. A note replaces it with the property runTimeoutSeconds of
-      a paragraph. Use the same value on all servers.</description>
+    <description>Time limit of a run of a whole note. The run then fails, and its paragraph is
+      cancelled. 0: no limit. A note replaces it with the property runTimeoutSeconds of a
+      paragraph.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.overdue.ms</name>
-    <value>3600000</value>
-    <description>An unattended run is reported as late when it has run, or has waited for its turn,
-      for this many milliseconds. It continues. 0: no run is reported as late, even if it holds up
-      its schedule. Use the same value on all servers.</description>
+    <value>1h</value>
+    <description>An unattended run is reported as late when it has run, or has waited for its
+      turn, for this time. It continues. 0: no run is reported as late, even if it holds up its
+      schedule.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.history.count</name>
     <value>20</value>
     <description>How many ended runs of each note the cluster keeps, including skipped and missed
-      ones. The last failure stays until a run succeeds. Every server has them in memory, with
-      about 1 KB for each.</description>
+      ones. The last failure stays until a run succeeds. Every server has them in memory, with about
+      1 KB for each.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.parameters.max.bytes</name>
-    <value>65536</value>
-    <description>Largest size, in bytes of JSON, of the parameters of a run of a whole note that are
-      written to the Raft log, together with the form values that they replace. A run with larger
-      parameters fails if its note moves to another server. With 0, no parameters are written.
-      They are encrypted if zeppelin.credentials.encryptKey is set.</description>
+    <value>64KB</value>
+    <description>Largest size, in bytes of JSON, of the parameters of a run of a whole note that
+      are written to the Raft log, together with the form values that they replace. A run with
+      larger parameters fails if its note moves to another server. With 0, no parameters are
+      written. They are encrypted if zeppelin.credentials.encryptKey is set.</description>
   </property>
 
   <!-- Draining and stopping a server -->
 
   <property>
     <name>zeppelin.cluster.drain.wait.ms</name>
-    <value>600000</value>
-    <description>How long, in milliseconds, a drained server waits for notes and interpreter
-      processes that are in use. Then it gives them to other servers anyway.</description>
+    <value>10min</value>
+    <description>How long a drained server waits for notes and interpreter processes that are in
+      use. Then it gives them to other servers anyway.</description>
   </property>
   <property>
     <name>zeppelin.cluster.drain.file</name>
     <value></value>
-    <description>Per server: when this file appears, the server drains itself. If the file has the
+    <description>Per server. When this file appears, the server drains itself. If the file has the
       word restart, idle interpreter processes end; otherwise they stay. The server deletes the file
       when it has no work and a majority of the voters stays online with all notes, or when the
       whole cluster stops. For scripts without a login.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.close.timeout.ms</name>
-    <value>30000</value>
-    <description>How long, in milliseconds, the interpreters of a process may take to close before the
-      process is ended. Use the same value on all servers. zeppelin-daemon.sh kills a server that has not
-      stopped after 40 s.</description>
+    <value>30s</value>
+    <description>How long the interpreters of a process may take to close before the process is
+      ended. zeppelin-daemon.sh kills a server that has not stopped after 40 s.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.grace.ms</name>
-    <value>120000</value>
-    <description>How long, in milliseconds, runs wait for an interpreter process whose machine does not
-      answer. After this time, a run gets a new process, without the variables. Use the same value on
-      all servers.</description>
+    <value>2min</value>
+    <description>How long runs wait for an interpreter process whose machine does not answer.
+      After this time, a run gets a new process, without the variables.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.keep.on.stop</name>
     <value>false</value>
-    <description>If true, interpreter processes keep running when this server stops without a drain, and
-      another online server takes them over when the cluster has a majority. The last server ends its
-      own. The systemd drop-in sets it.</description>
+    <description>Per server. If true, interpreter processes keep running when this server stops
+      without a drain, and another online server takes them over when the cluster has a majority.
+      The last server ends its own. The systemd drop-in sets it.</description>
   </property>
 
   <!-- Timeouts and intervals -->
 
   <property>
     <name>zeppelin.cluster.heartbeat.interval.ms</name>
-    <value>1000</value>
-    <description>Interval, in milliseconds, at which a server sends a heartbeat to the leader. It is
-      longer in a cluster of more than 30 servers.</description>
+    <value>1s</value>
+    <description>Interval at which a server sends a heartbeat to the leader. It is longer in a
+      cluster of more than 30 servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.session.timeout.ms</name>
-    <value>5000</value>
-    <description>Time without a heartbeat, in milliseconds, after which the leader ends the session
-      of a server and other servers take over its notes and processes. At least three heartbeat
-      intervals. If a server refuses connections, the leader ends its session at once, but only with
-      own storage, or if the notes are in a folder of the file system (VFSNotebookRepo,
+    <value>5s</value>
+    <description>Time without a heartbeat after which the leader ends the session of a server and
+      other servers take over its notes and processes. At least three heartbeat intervals. If a
+      server refuses connections, the leader ends its session at once, but only with own storage, or
+      if the notes are in a folder of the file system (VFSNotebookRepo,
       GitNotebookRepo).</description>
   </property>
   <property>
     <name>zeppelin.cluster.disk.timeout.ms</name>
-    <value>5000</value>
-    <description>Time, in milliseconds, after which a disk counts as hanging if a small write in
+    <value>5s</value>
+    <description>Per server. Time after which a disk counts as hanging if a small write in
       zeppelin.cluster.dir or in a shared directory of notes has not returned. The server then
       leaves its notes, its processes and the leadership to the others, if these are a majority with
-      working disks. A remote storage of notes that takes longer is only reported. At least 4000.</description>
+      working disks. A remote storage of notes that takes longer is only reported.</description>
   </property>
   <property>
     <name>zeppelin.cluster.load.window.ms</name>
-    <value>10000</value>
-    <description>Time, in milliseconds, over which the CPU and memory usage of a server is averaged.
-      At least one heartbeat interval.</description>
+    <value>10s</value>
+    <description>Time over which the CPU and memory usage of a server is averaged. At least one
+      heartbeat interval.</description>
   </property>
   <property>
     <name>zeppelin.cluster.values.timeout.ms</name>
-    <value>3000</value>
-    <description>How long, in milliseconds, z.get waits for the other interpreter processes if its
-      own process has no value with this name. All processes are called at the same time. The values
-      of a process that does not answer in time are left out, and the server logs the process. While
-      z.get reads a value, the server probes the process of the value at this interval. If three
-      probes in a row are not answered, z.get fails.</description>
+    <value>3s</value>
+    <description>How long z.get waits for the other interpreter processes if its own process has
+      no value with this name. All processes are called at the same time. The values of a process
+      that does not answer in time are left out, and the server logs the process. While z.get reads
+      a value, the server probes the process of the value at this interval. If three probes in a row
+      are not answered, z.get fails.</description>
   </property>
   <property>
     <name>zeppelin.cluster.start.timeout.ms</name>
-    <value>660000</value>
-    <description>How long, in milliseconds, a server waits until another server has started an
-      interpreter process. Must be longer than zeppelin.interpreter.connect.timeout of Zeppelin, so
-      that users see the error of the start instead of this timeout.</description>
+    <value>11min</value>
+    <description>How long a server waits until another server has started an interpreter process.
+      Must be longer than zeppelin.interpreter.connect.timeout of Zeppelin, so that users see the
+      error of the start instead of this timeout.</description>
   </property>
   <property>
     <name>zeppelin.cluster.call.timeout.ms</name>
-    <value>10000</value>
-    <description>Timeout, in milliseconds, of calls between servers about interpreter processes,
-      except calls that start a process.</description>
+    <value>10s</value>
+    <description>Timeout of calls between servers about interpreter processes, except calls that
+      start a process.</description>
   </property>
   <property>
     <name>zeppelin.cluster.request.timeout.ms</name>
-    <value>10000</value>
-    <description>Timeout, in milliseconds, of a read or write of the metadata, with all retries. At
-      least 3000. If there is no majority, the error names the missing servers.</description>
+    <value>10s</value>
+    <description>Timeout of a read or write of the metadata, with all retries. If there is no
+      majority, the error names the missing servers.</description>
   </property>
   <property>
     <name>zeppelin.cluster.election.timeout.min.ms</name>
-    <value>600</value>
-    <description>Minimum time without a heartbeat from the leader, in milliseconds, after which a
-      server starts an election. Each server chooses a random time between the minimum and the
-      maximum. The minimum must be longer than pauses of the JVM, for example for garbage
-      collection.</description>
+    <value>600ms</value>
+    <description>Minimum time without a heartbeat from the leader after which a server starts an
+      election. Each server chooses a random time between the minimum and the maximum. The minimum
+      must be longer than pauses of the JVM, for example for garbage collection.</description>
   </property>
   <property>
     <name>zeppelin.cluster.election.timeout.max.ms</name>
-    <value>1200</value>
-    <description>Maximum time without a heartbeat from the leader, in milliseconds, after which a
-      server starts an election. Must be greater than the minimum.</description>
+    <value>1200ms</value>
+    <description>Maximum time without a heartbeat from the leader after which a server starts an
+      election. Must be greater than the minimum.</description>
   </property>
 
-  <!-- Logins that are valid on all servers: see conf/shiro-cluster.ini -->
+  <!-- Logins -->
 
   <property>
     <name>zeppelin.cluster.login.stale.max.ms</name>
-    <value>1000</value>
-    <description>Maximum time, in milliseconds, for which a server accepts a login after it has
-      ended on another server. Usually servers detect the end within milliseconds. 0: a server
-      confirms each request with the leader.</description>
+    <value>1s</value>
+    <description>Maximum time for which a server accepts a login after it has ended on another
+      server. Usually servers detect the end within milliseconds. 0: a server confirms each request
+      with the leader.</description>
   </property>
   <property>
     <name>zeppelin.cluster.login.touch.interval.ms</name>
-    <value>60000</value>
-    <description>Interval, in milliseconds, at which a server writes to the metadata that a login is
-      in use. If a quarter of the session timeout in shiro.ini is shorter, the server uses
-      that.</description>
+    <value>1min</value>
+    <description>Interval at which a server writes to the metadata that a login is in use. If a
+      quarter of the session timeout in shiro.ini is shorter, the server uses that.</description>
   </property>
   <property>
     <name>zeppelin.cluster.login.roles.max.age.ms</name>
-    <value>10000</value>
-    <description>How long, in milliseconds, a server uses the roles of a user before it reads them
-      again from its Shiro configuration, for example from a directory server. If that does not
-      answer, the server uses the last roles for up to 5 minutes. 0: it reads the roles for each use,
-      and never uses the last ones. The same applies to the check whether an account still
-      exists.</description>
+    <value>10s</value>
+    <description>How long a server uses the roles of a user before it reads them again from its
+      Shiro configuration, for example from a directory server. If that does not answer, the server
+      uses the last roles for up to 5 minutes. 0: it reads the roles for each use, and never uses
+      the last ones. The same applies to the check whether an account still exists.</description>
   </property>
   <property>
     <name>zeppelin.cluster.login.max.per.user</name>
@@ -727,13 +720,13 @@
   <property>
     <name>zeppelin.cluster.token.max.days</name>
     <value>365</value>
-    <description>Maximum lifetime of a new API token, in days.</description>
+    <description>Maximum lifetime of a new API token.</description>
   </property>
   <property>
     <name>zeppelin.cluster.login.max.bytes</name>
-    <value>65536</value>
-    <description>Maximum size, in bytes, of a session with OpenID Connect, with its tokens and
-      claims. A larger session is valid on one server only, which logs a warning.</description>
+    <value>64KB</value>
+    <description>Maximum size of a session with OpenID Connect, with its tokens and claims. A
+      larger session is valid on one server only, which logs a warning.</description>
   </property>
   <property>
     <name>zeppelin.cluster.login.begun.writes.per.minute</name>
@@ -754,43 +747,43 @@
   <property>
     <name>zeppelin.cluster.snapshot.threshold</name>
     <value>10000</value>
-    <description>Number of log entries after which a server writes a snapshot of the metadata. Older
-      log entries are then deleted.</description>
+    <description>Per server. Number of log entries after which a server writes a snapshot of the
+      metadata. Older log entries are then deleted.</description>
   </property>
   <property>
     <name>zeppelin.cluster.message.max.bytes</name>
-    <value>8388608</value>
-    <description>Maximum size of a write to the metadata, in bytes.</description>
+    <value>8MB</value>
+    <description>Maximum size of a write to the metadata.</description>
   </property>
   <property>
     <name>zeppelin.cluster.retry.max.entries</name>
     <value>10000</value>
-    <description>Maximum number of writes to the metadata that a server queues while there is no
-      majority. Further writes fail.</description>
+    <description>Per server. Maximum number of writes to the metadata that a server queues while
+      there is no majority. Further writes fail.</description>
   </property>
   <property>
     <name>zeppelin.cluster.retry.max.bytes</name>
-    <value>16777216</value>
-    <description>Maximum total size of these queued writes, in bytes.</description>
+    <value>16MB</value>
+    <description>Per server. Maximum total size of these queued writes.</description>
   </property>
   <property>
     <name>zeppelin.cluster.rpc.call.max.bytes</name>
-    <value>1073741824</value>
-    <description>Maximum size of a note, result or message that servers send to each other, in
-      bytes. The user gets an error for a larger one.</description>
+    <value>1GB</value>
+    <description>Maximum size of a note, result or message that servers send to each other. The
+      user gets an error for a larger one.</description>
   </property>
   <property>
     <name>zeppelin.cluster.rpc.elements.max</name>
     <value>100000</value>
-    <description>Maximum number of elements of a list in a call between servers. If a list has more,
-      the server closes the connection.</description>
+    <description>Maximum number of elements of a list in a call between servers. If a list has
+      more, the server closes the connection.</description>
   </property>
   <property>
     <name>zeppelin.cluster.rpc.threads.max</name>
     <value>256</value>
-    <description>Maximum number of connections from other servers that a server handles at the same
-      time. Each other server opens at most half of them; a call that timed out counts until this
-      server has ended it. At most an eighth can wait for the end of runs, and an eighth for messages
-      of browsers. Use the same value on all servers.</description>
+    <description>Maximum number of connections from other servers that a server handles at the
+      same time. Each other server opens at most half of them; a call that timed out counts until
+      this server has ended it. At most an eighth can wait for the end of runs, and an eighth for
+      messages of browsers.</description>
   </property>
 </configuration>

@@ -39,7 +39,7 @@ public final class Member {
     Optional<ClusterTls> tls = ClusterTls.open(settings.security());
     tls.ifPresent(ClusterTls::start);
     try (Echo echo = new Echo(ECHO_BYTES);
-        MetadataServer server = new MetadataServer(settings.metadata(), tls)) {
+        MetadataServer server = new MetadataServer(settings.config(), tls)) {
       server.start(new NoDuties());
       Member member = new Member(server.metadata());
       answers.println("ready " + echo.port());

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -22,7 +23,6 @@ import org.apache.zeppelin.clustering.rpc.RpcSockets;
 import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 
@@ -32,8 +32,7 @@ import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
  */
 final class SimulatedServer implements AutoCloseable {
 
-  private static final ServerSettings SERVER_SETTINGS =
-      new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
+  private static final Config SERVER_SETTINGS = Config.DEFAULTS;
   private static final int PROBE_MILLIS = 1_000;
 
   /** The servers that have their own JVMs. */
@@ -50,15 +49,14 @@ final class SimulatedServer implements AutoCloseable {
   SimulatedServer(String id, List<String> all, int servicePort, Path dir) {
     metadataServer =
         new MetadataServer(
-            MetadataSettings.builder()
-                .serverId(id)
-                .servers(all)
-                .bindAddress("localhost")
-                .storageDir(dir)
-                .electionTimeoutMinMillis(600)
-                .electionTimeoutMaxMillis(1_200)
-                .maxVoters(VOTERS)
-                .build(),
+            Config.DEFAULTS
+                .with(Settings.SERVER, id)
+                .with(Settings.ADDR, all)
+                .with(Settings.BIND, "localhost")
+                .with(Settings.DIR, dir)
+                .with(Settings.ELECTION_TIMEOUT_MIN_MS, 600)
+                .with(Settings.ELECTION_TIMEOUT_MAX_MS, 1_200)
+                .with(Membership.VOTERS, VOTERS),
             Optional.empty());
     metadata = metadataServer.metadata();
     leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(PROBE_MILLIS));

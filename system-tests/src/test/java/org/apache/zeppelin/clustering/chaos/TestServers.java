@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.real.Logins;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
 
 /**
  * Starts, stops and signals the servers of a cluster through {@code dev/cluster.sh}. Each server
@@ -180,7 +180,7 @@ final class TestServers {
         List.of(
             "zeppelin.notebook.cron.enable=true",
             "zeppelin.jobmanager.enable=true",
-            SecuritySettings.SECRET_FILE + "=" + secret(),
+            Settings.SECRET_FILE.key() + "=" + secret(),
             // By default, newer Zeppelin releases accept browsers from localhost only.
             "zeppelin.server.allowed.origins=*",
             // Frequent snapshots, so that faults occur during some of them. With many notes,

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
 
 /**
  * Measures short paragraphs whose interpreter process runs on another machine. Server 2 calls the
@@ -56,7 +56,7 @@ public final class DistantBench {
             "--set",
             "zeppelin.server.addr=0.0.0.0",
             "--set",
-            SecuritySettings.SECRET_FILE + "=" + secret,
+            Settings.SECRET_FILE.key() + "=" + secret,
             "--set",
             "1:zeppelin.cluster.labels=there",
             "--set",

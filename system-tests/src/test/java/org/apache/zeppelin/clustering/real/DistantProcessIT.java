@@ -17,8 +17,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.ports.FreePorts;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -58,7 +58,7 @@ public class DistantProcessIT {
             "--set",
             "2:zeppelin.cluster.labels=second",
             "--set",
-            SecuritySettings.SECRET_FILE + "=" + secret);
+            Settings.SECRET_FILE.key() + "=" + secret);
     cluster.awaitOnline(SERVERS);
   }
 

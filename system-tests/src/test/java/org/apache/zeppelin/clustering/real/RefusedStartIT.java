@@ -54,8 +54,8 @@ public class RefusedStartIT {
   }
 
   @Test
-  public void emptyEntryInTheAddressListIsRejected() throws Exception {
-    refused("zeppelin.cluster.addr=localhost:6000,,", "zeppelin.cluster.addr=", "empty entry");
+  public void entryWithoutAPortIsRejected() throws Exception {
+    refused("zeppelin.cluster.addr=localhost", "zeppelin.cluster.addr=", "has no port");
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.Relay;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
@@ -64,11 +65,11 @@ public class SecurityIT {
             FOLDER.newFolder("cluster").toPath(),
             SERVERS,
             "--set",
-            SecuritySettings.TLS_CERTIFICATE + "=" + ours.resolve("localhost.pem"),
+            Settings.TLS_CERTIFICATE.key() + "=" + ours.resolve("localhost.pem"),
             "--set",
-            SecuritySettings.TLS_KEY + "=" + ours.resolve("localhost-key.pem"),
+            Settings.TLS_KEY.key() + "=" + ours.resolve("localhost-key.pem"),
             "--set",
-            SecuritySettings.TLS_AUTHORITY + "=" + ours.resolve("authority.pem"),
+            Settings.TLS_AUTHORITY.key() + "=" + ours.resolve("authority.pem"),
             "--set",
             "zeppelin.cluster.tls.reload.ms=200",
             "--set",
@@ -246,9 +247,9 @@ public class SecurityIT {
               SERVERS,
               "--shared-storage",
               "--set",
-              SecuritySettings.SECRET_FILE + "=" + secret(SECRET),
+              Settings.SECRET_FILE.key() + "=" + secret(SECRET),
               "--set",
-              SERVERS + ":" + SecuritySettings.SECRET_FILE + "=" + last);
+              SERVERS + ":" + Settings.SECRET_FILE.key() + "=" + last);
       // A new cluster would wait for a rejected server.
       guarded.awaitOnline(SERVERS);
       guarded.script("kill", String.valueOf(SERVERS));

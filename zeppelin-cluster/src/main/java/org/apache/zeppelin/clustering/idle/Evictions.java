@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.Room;
@@ -49,14 +51,14 @@ public final class Evictions implements Room {
       Peers peers,
       IdleProcesses here,
       LocalIdle local,
-      IdleSettings settings,
+      Config settings,
       long callMillis) {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
     this.here = here;
     this.local = local;
-    this.budgetBytes = settings.budgetBytes;
+    this.budgetBytes = (long) settings.get(Settings.PLACEMENT_USER_MEMORY_MB) << 20;
     this.callMillis = callMillis;
   }
 
@@ -81,7 +83,7 @@ public final class Evictions implements Room {
             + ". The limit is "
             + Words.size(budgetBytes)
             + " ("
-            + IdleSettings.BUDGET
+            + Settings.PLACEMENT_USER_MEMORY_MB
             + "). Stop one of your interpreters first.");
   }
 

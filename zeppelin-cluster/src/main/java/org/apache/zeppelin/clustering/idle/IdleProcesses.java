@@ -15,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
@@ -35,7 +38,6 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.CallFailure;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
@@ -63,7 +65,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private final InterpreterCluster cluster;
   private final Supervisor own;
   private final LocalIdle local;
-  private final IdleSettings settings;
+  private final Config settings;
   private final long reportMillis;
   private final long loadMillis;
   private final LongSupplier nanoTicker;
@@ -135,8 +137,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       Peers peers,
       InterpreterCluster cluster,
       LocalIdle local,
-      IdleSettings settings,
-      ServerSettings heartbeats,
+      Config settings,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
@@ -145,8 +146,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     this.own = cluster.own();
     this.local = local;
     this.settings = settings;
-    this.reportMillis = REPORT_HEARTBEATS * heartbeats.heartbeatIntervalMillis();
-    this.loadMillis = heartbeats.loadWindowMillis() + reportMillis;
+    this.reportMillis = REPORT_HEARTBEATS * settings.get(Settings.HEARTBEAT_INTERVAL_MS);
+    this.loadMillis = settings.get(Settings.LOAD_WINDOW_MS) + reportMillis;
     this.nanoTicker = nanoTicker;
     this.records = new IdleRecords(metadata);
     this.ends = new ProcessEnds(metadata);
@@ -166,7 +167,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     cluster.checkUseWith(quieting);
     servers.details().add(this::addTo);
     servers.details().add(quieting::addTo);
-    long millis = settings.checkMillis;
+    long millis = settings.get(Settings.IDLE_CHECK_MS);
     DaemonThreads.repeat(thread, this::check, millis, millis, TimeUnit.MILLISECONDS);
   }
 
@@ -270,11 +271,11 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     try {
       IdleLimit limit =
           warm
-              ? settings.ofWarm(properties, it.keepMillis)
-              : settings.ofUsed(properties, local.hasVariables(it.process()));
+              ? IdleLimit.ofWarm(settings, properties, it.keepMillis)
+              : IdleLimit.ofUsed(settings, properties, local.hasVariables(it.process()));
       // Nobody could start a process of an administrator again.
       it.limit = it.process().isExisting() ? IdleLimit.NONE : limit;
-    } catch (IllegalArgumentException e) {
+    } catch (InvalidSettingException e) {
       it.limit = IdleLimit.NONE;
       if (!it.fault.equals(e.getMessage())) {
         it.fault = e.getMessage();

@@ -12,6 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
@@ -84,13 +86,13 @@ public final class InterpreterCluster implements AutoCloseable {
       Function<EventCall, byte[]> events,
       RetryingWriter retryingWriter,
       Placement placement,
-      InterpreterSettings settings,
+      Config settings,
       String release,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
     String id = servers.id();
-    long callMillis = settings.callTimeoutMillis();
+    long callMillis = settings.get(Settings.CALL_TIMEOUT_MS);
 
     Peers peers = new Peers(metadata, clients);
     KeyChanges changes = new KeyChanges();
@@ -108,8 +110,14 @@ public final class InterpreterCluster implements AutoCloseable {
     ProcessLauncher launcher = new ProcessLauncher(metadata, local, supervisor, metrics.starts());
     this.older =
         new OlderProcesses(
-            metadata, peers, supervisor, changes, settings.stopTimeoutMillis(), nanoTicker);
-    this.imports = new ProcessImport(metadata, servers, supervisor, settings.startTimeoutMillis());
+            metadata,
+            peers,
+            supervisor,
+            changes,
+            Supervisor.stopTimeoutMillis(settings),
+            nanoTicker);
+    this.imports =
+        new ProcessImport(metadata, servers, supervisor, settings.get(Settings.START_TIMEOUT_MS));
 
     // Processes of all servers.
     WaitingStarts waiting = new WaitingStarts(System::currentTimeMillis, metrics);
@@ -155,7 +163,7 @@ public final class InterpreterCluster implements AutoCloseable {
             runs.warm(),
             launcher::isStarting,
             this::killing,
-            settings.closeTimeoutMillis(),
+            settings.get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS),
             executor,
             nanoTicker);
     servers.details().add(machine::addTo);

@@ -17,6 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -47,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class MachineWatch implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(MachineWatch.class);
+  private static final int RESERVES_IN_SMALL_MACHINE = 10;
 
   /** An orphan without a successor is ended at the second regular survey. */
   private static final long SURVEY_MILLIS = 10_000;
@@ -121,7 +124,7 @@ public final class MachineWatch implements AutoCloseable {
    * @param warning shows a text to the users of a process; may block
    */
   public void measureWith(
-      LocalMachine machine, MachineSettings settings, BiConsumer<Entry, String> warning) {
+      LocalMachine machine, Config settings, BiConsumer<Entry, String> warning) {
     measuring = Optional.of(new Measuring(machine, settings, warning));
   }
 
@@ -349,13 +352,12 @@ public final class MachineWatch implements AutoCloseable {
   /** The measurements and their consequences. For the timer's thread, except {@link #prepare}. */
   private final class Measuring {
     private final LocalMachine machine;
-    private final MachineSettings settings;
+    private final Config settings;
     private final BiConsumer<Entry, String> warning;
     private final MemoryGuard guard;
     private final Map<LaunchedProcess, ProcessGauge> gauges = new HashMap<>();
     private final Set<LaunchedProcess> killed = new HashSet<>();
     private final AtomicBoolean endingWarm = new AtomicBoolean();
-    private final Map<String, String> invalidLimits = new HashMap<>();
 
     /** The processes that had no entry at the last measurement. */
     private final Set<LaunchedProcess> unnamed = new HashSet<>();
@@ -364,12 +366,13 @@ public final class MachineWatch implements AutoCloseable {
     private long nextMillis = now();
     private long releasedMillis = now();
 
-    private Measuring(
-        LocalMachine machine, MachineSettings settings, BiConsumer<Entry, String> warning) {
+    private Measuring(LocalMachine machine, Config settings, BiConsumer<Entry, String> warning) {
       this.machine = machine;
       this.settings = settings;
       this.warning = warning;
-      this.guard = new MemoryGuard(settings.reserveBytes(machine.capacity()));
+      long reserve = (long) settings.get(Settings.MEMORY_RESERVE_MB) << 20;
+      this.guard =
+          new MemoryGuard(Math.min(reserve, machine.capacity() / RESERVES_IN_SMALL_MACHINE));
     }
 
     /** Called by each survey. Returns the memory limit of the process in bytes, or 0. */
@@ -379,19 +382,8 @@ public final class MachineWatch implements AutoCloseable {
       }
       Optional<String> setting =
           entryOf(process).map(entry -> entry.getValue().getProcess().getSettingId());
-      String limit =
-          setting.map(id -> machine.properties(id).get(ProcessGauge.LIMIT)).orElse("").trim();
-      if (limit.matches("[0-9]{1,9}")) {
-        return Long.parseLong(limit) << 20;
-      }
-      if (!limit.isEmpty() && !limit.equals(invalidLimits.put(setting.get(), limit))) {
-        LOGGER.warn(
-            "Process has no memory limit setting={}: {} is '{}'. Use whole megabytes",
-            setting.get(),
-            ProcessGauge.LIMIT,
-            Words.printable(limit));
-      }
-      return 0;
+      Map<String, String> properties = setting.map(machine::properties).orElse(Map.of());
+      return (long) Settings.PROCESS_MEMORY_MAX_MB.validIn(properties).orElse(0) << 20;
     }
 
     private long check() {
@@ -452,7 +444,8 @@ public final class MachineWatch implements AutoCloseable {
             }
             named.put(
                 process.interpreterGroupId(),
-                gauge.measurement(entry.get().getEpoch(), settings.busyCores));
+                gauge.measurement(
+                    entry.get().getEpoch(), settings.get(Settings.IDLE_CPU_PERCENT) / 100.0));
           });
       publish(named);
       used.keySet().removeAll(killed);
@@ -531,7 +524,7 @@ public final class MachineWatch implements AutoCloseable {
   }
 
   private static String limitText(long bytes) {
-    return Words.size(bytes) + " (" + ProcessGauge.LIMIT + ")";
+    return Words.size(bytes) + " (" + Settings.PROCESS_MEMORY_MAX_MB + ")";
   }
 
   /** A new process and a change between busy and idle go with the next heartbeat. */

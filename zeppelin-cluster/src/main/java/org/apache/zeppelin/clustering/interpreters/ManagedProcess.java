@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
@@ -282,7 +283,7 @@ final class ManagedProcess {
               + " were not closed within "
               + closeMillis
               + " ms ("
-              + InterpreterSettings.CLOSE_TIMEOUT
+              + Settings.INTERPRETER_CLOSE_TIMEOUT_MS
               + ")",
           e);
     }

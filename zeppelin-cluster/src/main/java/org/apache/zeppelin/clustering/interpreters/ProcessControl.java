@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -53,7 +55,7 @@ public final class ProcessControl {
   private final Supervisor supervisor;
   private final RunRegistry runs;
 
-  private final InterpreterSettings settings;
+  private final Config settings;
   private final LocalInterpreters local;
 
   /** By interpreter group, why the last step of a drain has left the process here. */
@@ -66,7 +68,7 @@ public final class ProcessControl {
       ProcessUse use,
       Supervisor supervisor,
       RunRegistry runs,
-      InterpreterSettings settings,
+      Config settings,
       LocalInterpreters local) {
     this.metadata = metadata;
     this.servers = servers;
@@ -142,7 +144,7 @@ public final class ProcessControl {
         // The manager waits for the other server, so this takes up to two calls.
         peers.call(
             process.manager(),
-            2 * settings.callTimeoutMillis(),
+            2 * settings.get(Settings.CALL_TIMEOUT_MS),
             RpcCall.of(client -> client.moveProcess(process.ref(), server)));
       }
     } catch (RefusedException | UnavailableException e) {
@@ -201,7 +203,7 @@ public final class ProcessControl {
   private void requestTakeover(ProcessRef ref, long version, String server) throws TException {
     peers.callIdempotent(
         server,
-        settings.callTimeoutMillis(),
+        settings.get(Settings.CALL_TIMEOUT_MS),
         RpcCall.of(client -> client.takeProcess(ref, version)));
   }
 

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -68,7 +70,7 @@ final class ProcessFinder {
       ProcessStarts starts,
       LocalInterpreters local,
       KeyChanges changes,
-      InterpreterSettings settings,
+      Config settings,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
@@ -77,8 +79,8 @@ final class ProcessFinder {
     this.starts = starts;
     this.local = local;
     this.changes = changes;
-    this.startTimeoutMillis = settings.startTimeoutMillis();
-    this.callTimeoutMillis = settings.callTimeoutMillis();
+    this.startTimeoutMillis = settings.get(Settings.START_TIMEOUT_MS);
+    this.callTimeoutMillis = settings.get(Settings.CALL_TIMEOUT_MS);
     this.nanoTicker = nanoTicker;
   }
 

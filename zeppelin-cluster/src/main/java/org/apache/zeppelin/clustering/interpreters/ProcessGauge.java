@@ -13,9 +13,6 @@ import org.apache.zeppelin.clustering.servers.wire.ProcessMeasurement;
  */
 final class ProcessGauge {
 
-  /** The property of an interpreter setting with the limit for each of its processes. */
-  static final String LIMIT = "zeppelin.cluster.process.memory.max.mb";
-
   /** CPU use is an average over at least this time. */
   static final long INTERVAL_MILLIS = 5_000;
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -45,7 +47,7 @@ final class ProcessStarts {
   private final ProcessLauncher launcher;
   private final PendingConf conf;
   private final ServerChoice choice;
-  private final InterpreterSettings settings;
+  private final Config settings;
   private final String release;
   private final LocalInterpreters local;
   private final RetryingWriter retryingWriter;
@@ -60,7 +62,7 @@ final class ProcessStarts {
       ProcessLauncher launcher,
       PendingConf conf,
       ServerChoice choice,
-      InterpreterSettings settings,
+      Config settings,
       String release,
       LocalInterpreters local,
       RetryingWriter retryingWriter) {
@@ -224,7 +226,9 @@ final class ProcessStarts {
     }
     ClusterInterpreterParam param = param(server, request, epoch);
     peers.call(
-        server, settings.startTimeoutMillis(), client -> client.startInterpreterProcess(param));
+        server,
+        settings.get(Settings.START_TIMEOUT_MS),
+        client -> client.startInterpreterProcess(param));
     Entry started =
         Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())))
             .filter(entry -> entry.getEpoch() == epoch)
@@ -235,7 +239,9 @@ final class ProcessStarts {
     } catch (IOException e) {
       ProcessRef ref = RunningProcess.of(started).ref();
       peers.callIdempotent(
-          server, settings.callTimeoutMillis(), RpcCall.of(client -> client.stopProcess(ref)));
+          server,
+          settings.get(Settings.CALL_TIMEOUT_MS),
+          RpcCall.of(client -> client.stopProcess(ref)));
       throw e;
     }
     return RunningProcess.of(started);

@@ -13,6 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -52,7 +54,7 @@ public final class ProcessUse {
   private final Supervisor supervisor;
   private final TerminationBroadcaster terminations;
   private final ProcessFinder finder;
-  private final InterpreterSettings settings;
+  private final Config settings;
   private final LongSupplier nanoTicker;
   private volatile Patience patience = process -> false;
 
@@ -63,7 +65,7 @@ public final class ProcessUse {
       Supervisor supervisor,
       TerminationBroadcaster terminations,
       ProcessFinder finder,
-      InterpreterSettings settings,
+      Config settings,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
@@ -168,7 +170,7 @@ public final class ProcessUse {
     atManager(
         process,
         () -> createInterpreterHere(param),
-        settings.startTimeoutMillis(),
+        settings.get(Settings.START_TIMEOUT_MS),
         RpcCall.of(client -> client.createInterpreter(param)));
   }
 
@@ -255,12 +257,14 @@ public final class ProcessUse {
    */
   private boolean ending(RunningProcess process, Step here, RpcCall.Action there)
       throws IOException {
-    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.stopTimeoutMillis());
+    long end =
+        nanoTicker.getAsLong()
+            + TimeUnit.MILLISECONDS.toNanos(Supervisor.stopTimeoutMillis(settings));
     RunningProcess target = process;
     try {
       while (true) {
         try {
-          callManager(target, here, settings.stopTimeoutMillis(), RpcCall.of(there));
+          callManager(target, here, Supervisor.stopTimeoutMillis(settings), RpcCall.of(there));
           return true;
         } catch (StaleException e) {
           if (!finder.succeeded(target)) {
@@ -287,13 +291,15 @@ public final class ProcessUse {
   void atManager(RunningProcess process, Step here, long timeoutMillis, RpcCall<Void> there)
       throws IOException {
     long end =
-        nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.startTimeoutMillis());
+        nanoTicker.getAsLong()
+            + TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.START_TIMEOUT_MS));
     RunningProcess target = process;
     try {
       while (true) {
         if (patience.await(target.ref())) {
           end =
-              nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(settings.startTimeoutMillis());
+              nanoTicker.getAsLong()
+                  + TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.START_TIMEOUT_MS));
         }
         try {
           callManager(target, here, timeoutMillis, there);

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
@@ -28,7 +30,7 @@ final class ServerChoice {
   private final Candidates candidates;
   private final Homes homes;
   private final Placement placement;
-  private final InterpreterSettings settings;
+  private final Config settings;
   private final LongSupplier nanoTicker;
   private final ProcessMetrics metrics;
   private final WaitingStarts waiting;
@@ -39,7 +41,7 @@ final class ServerChoice {
       Candidates candidates,
       Homes homes,
       Placement placement,
-      InterpreterSettings settings,
+      Config settings,
       LongSupplier nanoTicker,
       ProcessMetrics metrics,
       WaitingStarts waiting) {
@@ -152,9 +154,9 @@ final class ServerChoice {
           continue;
         }
         boolean refused = decision.kind() == PlacementDecision.Kind.REFUSED;
-        long waitMillis = refused ? 0 : settings.placementWaitMillis();
+        long waitMillis = refused ? 0 : settings.get(Settings.PLACEMENT_WAIT_MS);
         if (room.make(request, decision.shortages())) {
-          waitMillis = Math.max(waitMillis, settings.stopTimeoutMillis());
+          waitMillis = Math.max(waitMillis, Supervisor.stopTimeoutMillis(settings));
           confirmed = false;
         } else if (!confirmed && !decision.shortages().isEmpty()) {
           // A process in the way may have ended since the decision.
@@ -203,14 +205,14 @@ final class ServerChoice {
   private boolean makesRoomAtHome(GroupRequest request, PlacementDecision decision, long begin) {
     return !decision.shortages().isEmpty()
         && TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - begin)
-            < settings.stopTimeoutMillis()
+            < Supervisor.stopTimeoutMillis(settings)
         && candidates.haveSpareProcess(decision.shortages().keySet())
         && room.make(request, decision.shortages());
   }
 
   private void pause() throws IOException {
     try {
-      TimeUnit.MILLISECONDS.sleep(settings.placementRecheckMillis());
+      TimeUnit.MILLISECONDS.sleep(settings.get(Settings.PLACEMENT_RECHECK_MS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while waiting for a server with free capacity", e);

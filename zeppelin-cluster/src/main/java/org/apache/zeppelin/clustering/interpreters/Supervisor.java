@@ -21,6 +21,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.life.Effect;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.interpreters.life.Lives;
@@ -69,7 +71,7 @@ public final class Supervisor {
   private final Servers servers;
   private final Effects effects;
   private final Executor executor;
-  private final InterpreterSettings settings;
+  private final Config settings;
   private final ProcessMetrics metrics;
   private final LongSupplier nanoTicker;
   private final Lives<ManagedProcess> lives;
@@ -83,7 +85,7 @@ public final class Supervisor {
       Servers servers,
       Effects effects,
       Executor executor,
-      InterpreterSettings settings,
+      Config settings,
       ProcessMetrics metrics,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
@@ -95,7 +97,7 @@ public final class Supervisor {
     this.nanoTicker = nanoTicker;
     this.lives =
         new Lives<>(
-            settings.graceMillis(),
+            settings.get(Settings.INTERPRETER_GRACE_MS),
             Supervisor::isExpendable,
             effect -> DaemonThreads.offer(executor, () -> execute(effect)),
             this::entered);
@@ -216,7 +218,8 @@ public final class Supervisor {
     process
         .exited()
         .thenRunAsync(() -> tell(life.ref(), it -> it.probed(Outcome.REFUSED)), executor);
-    return new ManagedProcess(process, entry, () -> entryOf(life), settings.closeTimeoutMillis());
+    return new ManagedProcess(
+        process, entry, () -> entryOf(life), settings.get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS));
   }
 
   private synchronized Entry entryOf(ProcessLife<ManagedProcess> life) {
@@ -452,7 +455,7 @@ public final class Supervisor {
 
   /** Waits no longer than a stop takes. Ignores interrupts, which a stopping server sends. */
   private <T> T await(CompletableFuture<T> reply) throws StaleException, UnavailableException {
-    long millis = settings.stopTimeoutMillis() + END_MILLIS;
+    long millis = stopTimeoutMillis(settings) + END_MILLIS;
     try {
       return Uninterruptibles.getUninterruptibly(reply, millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -538,5 +541,11 @@ public final class Supervisor {
       }
       details.putToProcesses(group, process);
     }
+  }
+
+  /** Time limit for calls that close a session or stop a process. */
+  static long stopTimeoutMillis(Config settings) {
+    return settings.get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)
+        + settings.get(Settings.CALL_TIMEOUT_MS);
   }
 }

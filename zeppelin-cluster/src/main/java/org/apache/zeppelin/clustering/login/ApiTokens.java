@@ -20,6 +20,8 @@ import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.shiro.subject.Subject;
 import org.apache.shiro.util.ThreadContext;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -45,7 +47,7 @@ public final class ApiTokens {
 
   private final LoginEntries entries;
   private final UserLogins users;
-  private final LoginSettings settings;
+  private final Config settings;
   private final LongSupplier wallClockMillis;
   private final BooleanSupplier sessionsAreShared;
   private final SecureRandom random = new SecureRandom();
@@ -73,7 +75,7 @@ public final class ApiTokens {
   ApiTokens(
       LoginEntries entries,
       UserLogins users,
-      LoginSettings settings,
+      Config settings,
       LongSupplier wallClockMillis,
       BooleanSupplier sessionsAreShared) {
     this.entries = entries;
@@ -111,7 +113,7 @@ public final class ApiTokens {
 
   Created create(PrincipalCollection who, Optional<String> loginKey, String name, OptionalInt days)
       throws RefusedException {
-    int lifetime = days.orElse(Math.min(DEFAULT_DAYS, settings.maxTokenDays));
+    int lifetime = days.orElse(Math.min(DEFAULT_DAYS, settings.get(Settings.TOKEN_MAX_DAYS)));
     check(name, lifetime);
     List<LoginPrincipal> principals = SessionForm.asText(who);
     String user = users.userOf(principals);
@@ -146,9 +148,11 @@ public final class ApiTokens {
       throw new IllegalArgumentException(
           "name must have 1 to " + MAX_NAME_CHARS + " characters, and no control characters");
     }
-    if (days < 1 || days > settings.maxTokenDays) {
+    if (days < 1 || days > settings.get(Settings.TOKEN_MAX_DAYS)) {
       throw new IllegalArgumentException(
-          "days must be from 1 to " + settings.maxTokenDays + " (zeppelin.cluster.token.max.days)");
+          "days must be from 1 to "
+              + settings.get(Settings.TOKEN_MAX_DAYS)
+              + " (zeppelin.cluster.token.max.days)");
     }
   }
 
@@ -167,10 +171,11 @@ public final class ApiTokens {
   }
 
   private void requireRoom(List<Entry> others) throws RefusedException {
-    if (others.stream().filter(this::isValid).count() >= settings.maxTokens) {
+    if (others.stream().filter(this::isValid).count()
+        >= settings.get(Settings.TOKEN_MAX_PER_USER)) {
       throw new RefusedException(
           "a user can have "
-              + Words.count(settings.maxTokens, "token")
+              + Words.count(settings.get(Settings.TOKEN_MAX_PER_USER), "token")
               + " (zeppelin.cluster.token.max.per.user). Revoke one, or ask an administrator");
     }
   }

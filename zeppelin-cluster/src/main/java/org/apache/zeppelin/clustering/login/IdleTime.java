@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /**
@@ -26,27 +29,26 @@ final class IdleTime {
    * True if no server can have seen the session used within its timeout. Always false for a
    * negative timeout.
    */
-  static boolean isOver(long now, long lastAccess, long timeout, LoginSettings settings) {
+  static boolean isOver(long now, long lastAccess, long timeout, Config settings) {
     return timeout >= 0
         && now - lastAccess
-            > timeout + interval(timeout, settings) + settings.clockDifferenceMillis;
+            > timeout + interval(timeout, settings) + settings.get(Fixed.CLOCK_DIFFERENCE_MS);
   }
 
   /** As the other method, for the login in an entry. */
-  static boolean isOver(long now, LoginEntry login, LoginSettings settings) {
+  static boolean isOver(long now, LoginEntry login, Config settings) {
     long timeout = SessionForm.isBegun(login) ? BEGUN_MILLIS : login.getTimeoutMillis();
     return isOver(now, login.getLastAccessMillis(), timeout, settings);
   }
 
   /** True if this use must be written to the metadata. */
-  static boolean isToBeWritten(
-      long lastAccess, long written, long timeout, LoginSettings settings) {
+  static boolean isToBeWritten(long lastAccess, long written, long timeout, Config settings) {
     return lastAccess - written >= interval(timeout, settings);
   }
 
-  private static long interval(long timeout, LoginSettings settings) {
+  private static long interval(long timeout, Config settings) {
     return timeout < 0
-        ? settings.touchIntervalMillis
-        : Math.min(settings.touchIntervalMillis, timeout / TOUCHES_PER_TIMEOUT);
+        ? settings.get(Settings.LOGIN_TOUCH_INTERVAL_MS)
+        : Math.min(settings.get(Settings.LOGIN_TOUCH_INTERVAL_MS), timeout / TOUCHES_PER_TIMEOUT);
   }
 }

@@ -12,6 +12,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -29,7 +32,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  * Reads and writes the metadata entries of logins.
  *
  * <p>A login that ended on another server is accepted for a limited time ({@link
- * LoginSettings#staleMaxMillis}). A login is refused only after a read of the latest committed
+ * Settings#LOGIN_STALE_MAX_MS}). A login is refused only after a read of the latest committed
  * state. Without a majority, nothing is accepted or refused.
  *
  * <p>Thread safe. Every method but {@link #known}, {@link #knownUnder} and {@link #touch} can
@@ -50,7 +53,7 @@ final class LoginEntries {
 
   private final Metadata metadata;
   private final RetryingWriter retryingWriter;
-  private final LoginSettings settings;
+  private final Config settings;
   private final Freshness freshness;
   private final Semaphore patient = new Semaphore(PATIENT);
   private final PendingWrites own = new PendingWrites();
@@ -60,10 +63,7 @@ final class LoginEntries {
    * @param nanoTicker monotonic clock in nanoseconds
    */
   LoginEntries(
-      Metadata metadata,
-      RetryingWriter retryingWriter,
-      LoginSettings settings,
-      LongSupplier nanoTicker) {
+      Metadata metadata, RetryingWriter retryingWriter, Config settings, LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.retryingWriter = retryingWriter;
     this.settings = settings;
@@ -72,7 +72,7 @@ final class LoginEntries {
 
   /** Returns the entry, to decide whether a login is accepted. */
   Optional<Entry> read(String key) {
-    return read(key, settings.waitMillis);
+    return read(key, settings.get(Fixed.USER_WAIT_MS));
   }
 
   /**
@@ -81,7 +81,7 @@ final class LoginEntries {
    * @param waitMillis longest time to wait for a majority
    */
   Optional<Entry> read(String key, long waitMillis) {
-    awaitFresh(settings.staleMaxMillis, waitMillis);
+    awaitFresh(settings.get(Settings.LOGIN_STALE_MAX_MS), waitMillis);
     MetadataView view = metadata.local();
     if (own.isRemoved(key, view)) {
       return Optional.empty();
@@ -223,7 +223,7 @@ final class LoginEntries {
 
   /** Waits until this server's copy has everything that was committed {@code millis} ago. */
   private void awaitFresh(long millis) {
-    awaitFresh(millis, settings.waitMillis);
+    awaitFresh(millis, settings.get(Fixed.USER_WAIT_MS));
   }
 
   private void awaitFresh(long millis, long waitMillis) {
@@ -240,7 +240,7 @@ final class LoginEntries {
   }
 
   private <T> T await(CompletableFuture<T> future) {
-    return await(future, settings.waitMillis);
+    return await(future, settings.get(Fixed.USER_WAIT_MS));
   }
 
   private static <T> T await(CompletableFuture<T> future, long waitMillis) {

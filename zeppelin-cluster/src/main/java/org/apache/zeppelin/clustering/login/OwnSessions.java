@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
@@ -26,16 +27,13 @@ final class OwnSessions {
 
   private final LoginEntries entries;
   private final UserLogins logins;
-  private final LoginSettings settings;
+  private final Config settings;
   private final LongSupplier wallClockMillis;
   private final Map<Serializable, SimpleSession> sessions = new ConcurrentHashMap<>();
   private final Set<Serializable> withEntry = ConcurrentHashMap.newKeySet();
 
   OwnSessions(
-      LoginEntries entries,
-      UserLogins logins,
-      LoginSettings settings,
-      LongSupplier wallClockMillis) {
+      LoginEntries entries, UserLogins logins, Config settings, LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.settings = settings;

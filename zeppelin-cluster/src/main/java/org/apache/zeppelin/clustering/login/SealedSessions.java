@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,7 @@ final class SealedSessions {
   private static final Logger LOGGER = LoggerFactory.getLogger(SealedSessions.class);
   private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final LoginSettings settings;
+  private final Config settings;
   private final LongSupplier nanoTicker;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
@@ -54,7 +56,7 @@ final class SealedSessions {
   /**
    * @param nanoTicker monotonic clock in nanoseconds
    */
-  SealedSessions(LoginSettings settings, LongSupplier nanoTicker) {
+  SealedSessions(Config settings, LongSupplier nanoTicker) {
     this.settings = settings;
     this.nanoTicker = nanoTicker;
     this.minuteStart = nanoTicker.getAsLong();
@@ -87,7 +89,7 @@ final class SealedSessions {
     }
     try {
       String sealed = Seal.close(id, shared);
-      if (sealed.length() > settings.maxBytes) {
+      if (sealed.length() > settings.get(Settings.LOGIN_MAX_BYTES)) {
         return refuse("the session is larger than zeppelin.cluster.login.max.bytes");
       }
       opened.put(Tickets.keyOfSession(id), new Content(sealed, shared));
@@ -126,13 +128,13 @@ final class SealedSessions {
       writes = 0;
     }
     writes++;
-    if (writes == settings.begunWritesPerMinute + 1L) {
+    if (writes == settings.get(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE) + 1L) {
       LOGGER.warn(
           "New logins refused for up to a minute: too many have begun"
               + " (zeppelin.cluster.login.begun.writes.per.minute) max={}",
-          settings.begunWritesPerMinute);
+          settings.get(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE));
     }
-    if (writes > settings.begunWritesPerMinute) {
+    if (writes > settings.get(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE)) {
       throw LoginUnavailableException.tooMany();
     }
   }

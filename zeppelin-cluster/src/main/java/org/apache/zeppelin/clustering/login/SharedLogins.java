@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
@@ -44,7 +45,7 @@ public final class SharedLogins {
   public SharedLogins(
       Metadata metadata,
       RetryingWriter retryingWriter,
-      LoginSettings settings,
+      Config settings,
       UnaryOperator<String> naming,
       Function<LoginPrincipal, Account> accounts,
       LongSupplier nanoTicker,

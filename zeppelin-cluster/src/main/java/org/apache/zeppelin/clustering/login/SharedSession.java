@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
@@ -15,7 +16,7 @@ final class SharedSession extends SimpleSession {
 
   private static final long serialVersionUID = 1L;
 
-  private final transient LoginSettings settings;
+  private final transient Config settings;
   private final transient LongSupplier wallClockMillis;
   private final String key;
   private final long version;
@@ -26,7 +27,7 @@ final class SharedSession extends SimpleSession {
    * @param attributes those of the entry, and those that only this server has
    */
   SharedSession(
-      LoginSettings settings,
+      Config settings,
       LongSupplier wallClockMillis,
       String id,
       Entry entry,

@@ -17,6 +17,7 @@ import org.apache.shiro.session.Session;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.AbstractSessionDAO;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -50,7 +51,7 @@ final class SharedSessions extends AbstractSessionDAO {
   private final LoginEntries entries;
   private final UserLogins logins;
   private final FormerLogins former;
-  private final LoginSettings settings;
+  private final Config settings;
   private final LongSupplier wallClockMillis;
   private final OwnSessions own;
   private final LocalParts parts = new LocalParts();
@@ -81,7 +82,7 @@ final class SharedSessions extends AbstractSessionDAO {
   SharedSessions(
       LoginEntries entries,
       UserLogins logins,
-      LoginSettings settings,
+      Config settings,
       LongSupplier wallClockMillis,
       LongSupplier nanoTicker,
       BooleanSupplier readsStatus,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -24,15 +25,11 @@ final class Tickets {
 
   private final LoginEntries entries;
   private final UserLogins logins;
-  private final LoginSettings settings;
+  private final Config settings;
   private final LongSupplier wallClockMillis;
   private final Map<String, String> withoutSession = new ConcurrentHashMap<>();
 
-  Tickets(
-      LoginEntries entries,
-      UserLogins logins,
-      LoginSettings settings,
-      LongSupplier wallClockMillis) {
+  Tickets(LoginEntries entries, UserLogins logins, Config settings, LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.settings = settings;

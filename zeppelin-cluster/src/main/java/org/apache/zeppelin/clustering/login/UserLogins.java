@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -46,7 +48,7 @@ final class UserLogins {
 
   private final LoginEntries entries;
   private final TokenRefusals refusals;
-  private final LoginSettings settings;
+  private final Config settings;
   private final UnaryOperator<String> naming;
   private final Function<LoginPrincipal, Account> accounts;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -74,7 +76,7 @@ final class UserLogins {
   UserLogins(
       LoginEntries entries,
       TokenRefusals refusals,
-      LoginSettings settings,
+      Config settings,
       UnaryOperator<String> naming,
       Function<LoginPrincipal, Account> accounts) {
     this.entries = entries;
@@ -256,26 +258,27 @@ final class UserLogins {
         surplus(
             key,
             login -> !SessionForm.isBegun(login) && user.equals(userOf(login)),
-            settings.maxPerUser);
+            settings.get(Settings.LOGIN_MAX_PER_USER));
     if (!surplus.isEmpty() && reported.add(user)) {
       LOGGER.warn(
           "Login limit of a user reached (zeppelin.cluster.login.max.per.user), each further login"
               + " ends the least used one. Scripts should log out, or use one login for all calls"
               + " user={} max={}",
           user,
-          settings.maxPerUser);
+          settings.get(Settings.LOGIN_MAX_PER_USER));
     }
     endSurplus(surplus, user);
   }
 
   /** Begun logins have no user yet, so they have one limit together. */
   private void begun(String key, String user) {
-    List<Entry> surplus = surplus(key, SessionForm::isBegun, settings.maxBegun);
+    List<Entry> surplus =
+        surplus(key, SessionForm::isBegun, settings.get(Settings.LOGIN_BEGUN_MAX));
     if (!surplus.isEmpty() && !begunReported.getAndSet(true)) {
       LOGGER.warn(
           "Limit of begun logins reached (zeppelin.cluster.login.begun.max), each further one ends"
               + " the oldest. Limit the requests of each address in the load balancer max={}",
-          settings.maxBegun);
+          settings.get(Settings.LOGIN_BEGUN_MAX));
     }
     endSurplus(surplus, user);
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import org.apache.zeppelin.clustering.config.Setting;
+
 /**
  * Version of the data in the Raft log and in snapshots. It determines which fields, types of
  * values, commands and constants they may contain. The replicated state holds the format that all
@@ -27,6 +29,9 @@ public final class Format {
 
   /** The highest format that this release supports. */
   public static final int UNDERSTOOD = 9;
+
+  /** The highest format to which a server agrees. A shared storage lowers it. */
+  public static final Setting<Integer> ACCEPTED = Setting.fixed(UNDERSTOOD);
 
   /** The first format that has notes on the disks of the servers. */
   public static final int OWN_NOTES = 3;

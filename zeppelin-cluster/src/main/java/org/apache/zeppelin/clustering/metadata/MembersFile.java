@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /**
  * Lists the servers that the cluster should have, one in a line. Another program, such as the
@@ -13,12 +15,18 @@ import java.util.stream.Collectors;
  */
 public final class MembersFile {
 
-  public static final String SETTING = "zeppelin.cluster.members.file";
-
   private final Path file;
 
   public MembersFile(Path file) {
     this.file = file;
+  }
+
+  /** The servers in the file that the settings name; empty without one. See {@link #read}. */
+  public static List<String> listed(Config settings) {
+    return settings
+        .get(Settings.MEMBERS_FILE)
+        .map(file -> new MembersFile(file).read())
+        .orElse(List.of());
   }
 
   /**
@@ -51,6 +59,12 @@ public final class MembersFile {
 
   private MetadataException unusable(String problem) {
     return new MetadataException(
-        "The file " + file + " of " + SETTING + " " + problem + ": write one host:port in a line");
+        "The file "
+            + file
+            + " of "
+            + Settings.MEMBERS_FILE
+            + " "
+            + problem
+            + ": write one host:port in a line");
   }
 }

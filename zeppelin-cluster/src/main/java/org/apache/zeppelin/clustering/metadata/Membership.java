@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.config.ServerIds;
+import org.apache.zeppelin.clustering.config.Setting;
 
 /**
  * The servers of a cluster and their roles. Voters elect the leader and commit changes. Listeners
@@ -22,11 +23,10 @@ public final class Membership {
    */
   public static final int MAX_VOTERS = 7;
 
-  private static final int BOTH = 2;
+  /** Tests lower it to get listeners in a small cluster. */
+  public static final Setting<Integer> VOTERS = Setting.fixed(MAX_VOTERS);
 
-  /** A host name, an IPv4 address or an IPv6 address in brackets, followed by a port. */
-  private static final Pattern SERVER =
-      Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+):[0-9]{1,5}");
+  private static final int BOTH = 2;
 
   private final List<String> voters;
   private final List<String> listeners;
@@ -38,7 +38,7 @@ public final class Membership {
 
   /** Returns whether the text has the form {@code host:port}. */
   public static boolean isServer(String text) {
-    return SERVER.matcher(text).matches();
+    return ServerIds.isValid(text);
   }
 
   /** The host of a server, or the whole text if it has no port. */

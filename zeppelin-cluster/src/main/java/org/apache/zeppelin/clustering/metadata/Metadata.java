@@ -14,9 +14,9 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  * Replicated metadata of the cluster, as one server accesses them: a map of keys to entries.
  *
  * <p>All methods are thread-safe. Futures fail only with {@link MetadataException}. They complete
- * within {@link MetadataSettings#requestTimeoutMillis}, so callers need no timeout of their own. A
- * shorter timeout would hide the error message, which names the unreachable servers. Dependent
- * stages run on a thread of the metadata layer and must not block.
+ * within zeppelin.cluster.request.timeout.ms, so callers need no timeout of their own. A shorter
+ * timeout would hide the error message, which names the unreachable servers. Dependent stages run
+ * on a thread of the metadata layer and must not block.
  */
 public interface Metadata {
 

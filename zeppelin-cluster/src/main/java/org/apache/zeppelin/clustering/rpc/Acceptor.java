@@ -30,8 +30,8 @@ final class Acceptor extends TServerTransport {
 
   /**
    * An idle connection must be unused for this time before it is closed for a new one. This is
-   * twice the time for which a caller uses it without a check ({@link
-   * RpcClientSettings#trustIdleMillis}). It is short because waiting calls time out after 4 s.
+   * twice the time for which a caller uses it without a check ({@code Fixed.RPC_TRUST_IDLE_MS}). It
+   * is short because waiting calls time out after 4 s.
    */
   private static final long MIN_IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -14,6 +14,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.threads.MonitorWait;
 
@@ -23,7 +26,7 @@ import org.apache.zeppelin.clustering.threads.MonitorWait;
  */
 final class ConnectionPool {
 
-  private final RpcClientSettings settings;
+  private final Config settings;
   private final CallIdentity identity;
   private final LongSupplier nanoTicker;
   private final Map<InetSocketAddress, Deque<PooledConnection>> idle = new HashMap<>();
@@ -34,7 +37,7 @@ final class ConnectionPool {
 
   private boolean closed;
 
-  ConnectionPool(RpcClientSettings settings, CallIdentity identity, LongSupplier nanoTicker) {
+  ConnectionPool(Config settings, CallIdentity identity, LongSupplier nanoTicker) {
     this.identity = identity;
     this.settings = settings;
     this.nanoTicker = nanoTicker;
@@ -54,8 +57,9 @@ final class ConnectionPool {
         return null;
       }
       long idleMillis = TimeUnit.NANOSECONDS.toMillis(candidate.idleNanos(nanoTicker.getAsLong()));
-      boolean expired = idleMillis > settings.idleExpiryMillis;
-      if (!expired && (idleMillis <= settings.trustIdleMillis || !candidate.isStale())) {
+      boolean expired = idleMillis > idleExpiryMillis();
+      if (!expired
+          && (idleMillis <= settings.get(Fixed.RPC_TRUST_IDLE_MS) || !candidate.isStale())) {
         return candidate;
       }
       candidate.close();
@@ -68,8 +72,7 @@ final class ConnectionPool {
     requireOpen();
     if (!free) {
       throw new TTransportException(
-          TTransportException.NOT_OPEN,
-          "all " + settings.maxPerServer + " connections to it are in use");
+          TTransportException.NOT_OPEN, "all " + maxPerServer() + " connections to it are in use");
     }
     Deque<PooledConnection> waiting = idle.get(peer);
     PooledConnection candidate = waiting == null ? null : waiting.pollFirst();
@@ -81,8 +84,7 @@ final class ConnectionPool {
 
   private boolean isFree(InetSocketAddress peer) {
     Deque<PooledConnection> waiting = idle.get(peer);
-    return waiting != null && !waiting.isEmpty()
-        || places.getOrDefault(peer, 0) < settings.maxPerServer;
+    return waiting != null && !waiting.isEmpty() || places.getOrDefault(peer, 0) < maxPerServer();
   }
 
   /** Call this before opening a connection that replaces a broken one. It may exceed the limit. */
@@ -100,7 +102,13 @@ final class ConnectionPool {
     requireOpen();
     PooledConnection connection =
         new PooledConnection(
-            peer, connected, spoken, settings.maxCallBytes, identity, nanoTicker, this::forget);
+            peer,
+            connected,
+            spoken,
+            settings.get(Settings.RPC_CALL_MAX_BYTES),
+            identity,
+            nanoTicker,
+            this::forget);
     all.add(connection);
     return connection;
   }
@@ -118,9 +126,9 @@ final class ConnectionPool {
         waiting.addFirst(connection);
         notifyAll();
       }
-      long expiryNanos = TimeUnit.MILLISECONDS.toNanos(settings.idleExpiryMillis);
+      long expiryNanos = TimeUnit.MILLISECONDS.toNanos(idleExpiryMillis());
       while (!waiting.isEmpty()
-          && (waiting.size() > settings.maxIdlePerServer
+          && (waiting.size() > settings.get(Fixed.RPC_IDLE_MAX)
               || waiting.peekLast().idleNanos(now) > expiryNanos)) {
         surplus.add(waiting.pollLast());
       }
@@ -169,5 +177,14 @@ final class ConnectionPool {
       open = new ArrayList<>(all);
     }
     open.forEach(PooledConnection::close);
+  }
+
+  /** Further calls wait here. If they waited there, nobody could tell whether they have arrived. */
+  private int maxPerServer() {
+    return settings.get(Settings.RPC_THREADS_MAX) / 2;
+  }
+
+  private int idleExpiryMillis() {
+    return settings.get(Fixed.RPC_IDLE_MS) / 2;
   }
 }

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TBinaryProtocol;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TField;
@@ -43,12 +45,12 @@ final class FragmentProtocol extends TBinaryProtocol {
   }
 
   /** Creates the protocols for a server's connections. */
-  static TProtocolFactory factory(RpcLimits limits, CallIdentity identity) {
+  static TProtocolFactory factory(Config limits, CallIdentity identity) {
     return transport ->
         new FragmentProtocol(
             (FragmentTransport) transport,
-            limits.maxCallBytes(),
-            limits.maxContainerElements(),
+            limits.get(Settings.RPC_CALL_MAX_BYTES),
+            limits.get(Settings.RPC_ELEMENTS_MAX),
             identity);
   }
 

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.rpc;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.shaded.thrift.TProcessor;
 import org.apache.zeppelin.clustering.shaded.thrift.TProcessorFactory;
@@ -18,14 +20,14 @@ import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportExceptio
 final class GuardedProcessors extends TProcessorFactory {
 
   private final TProcessor service;
-  private final RpcLimits limits;
+  private final Config limits;
   private final Handshake handshake;
   private final BadConnections badConnections;
   private final Optional<TunnelServer> tunnels;
 
   GuardedProcessors(
       TProcessor service,
-      RpcLimits limits,
+      Config limits,
       Handshake handshake,
       BadConnections badConnections,
       Optional<TunnelServer> tunnels) {
@@ -46,8 +48,8 @@ final class GuardedProcessors extends TProcessorFactory {
   private void process(RpcConnection connection, TProtocol in, TProtocol out) throws TException {
     boolean tunnel;
     try {
-      connection.admit(handshake, limits.readTimeoutMillis());
-      connection.expect(limits.idleTimeoutMillis(), limits.readTimeoutMillis());
+      connection.admit(handshake, limits.get(Fixed.RPC_READ_MS));
+      connection.expect(limits.get(Fixed.RPC_IDLE_MS), limits.get(Fixed.RPC_READ_MS));
       tunnel = awaitMessage(connection);
       // The client may have been removed from the cluster while the connection was idle.
       handshake.check(connection.spoken());
@@ -75,7 +77,7 @@ final class GuardedProcessors extends TProcessorFactory {
   /** Waits for the next message. Returns true if it requests a tunnel. */
   private boolean awaitMessage(RpcConnection connection) throws TTransportException {
     try {
-      return connection.beginsWith(TunnelRequest.MARK, limits.idleTimeoutMillis());
+      return connection.beginsWith(TunnelRequest.MARK, limits.get(Fixed.RPC_IDLE_MS));
     } catch (IOException e) {
       throw new TTransportException(TTransportException.END_OF_FILE, "no data received");
     }
@@ -84,7 +86,7 @@ final class GuardedProcessors extends TProcessorFactory {
   /** Serves a tunnel until it ends. */
   private void carry(RpcConnection connection, TunnelServer server) throws TTransportException {
     try {
-      server.serve(connection, limits.readTimeoutMillis());
+      server.serve(connection, limits.get(Fixed.RPC_READ_MS));
     } catch (IOException | RuntimeException e) {
       badConnections.report(connection.peer(), e);
     }

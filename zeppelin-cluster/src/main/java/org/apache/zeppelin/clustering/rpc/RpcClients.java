@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -22,7 +24,7 @@ public final class RpcClients implements AutoCloseable {
   /** The other end must accept a byte of a request within this time. */
   private static final long SEND_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private final RpcClientSettings settings;
+  private final Config settings;
   private final RpcSockets sockets;
   private final ConnectionPool pool;
   private final ScheduledExecutorService checks =
@@ -31,7 +33,7 @@ public final class RpcClients implements AutoCloseable {
   /**
    * @param nanoTicker monotonic clock in nanoseconds
    */
-  public RpcClients(RpcClientSettings settings, RpcSockets sockets, LongSupplier nanoTicker) {
+  public RpcClients(Config settings, RpcSockets sockets, LongSupplier nanoTicker) {
     this.settings = Objects.requireNonNull(settings, "settings");
     this.sockets = Objects.requireNonNull(sockets, "sockets");
     Objects.requireNonNull(nanoTicker, "nanoTicker");
@@ -147,7 +149,7 @@ public final class RpcClients implements AutoCloseable {
     String host = peer.getHostString();
     boolean opened = false;
     try {
-      RpcSockets.Line line = sockets.dial(host, peer.getPort(), settings.connectTimeoutMillis());
+      RpcSockets.Line line = sockets.dial(host, peer.getPort(), settings.get(Fixed.RPC_CONNECT_MS));
       try {
         PooledConnection connection = pool.adopt(peer, line.connected, line.spoken);
         opened = true;

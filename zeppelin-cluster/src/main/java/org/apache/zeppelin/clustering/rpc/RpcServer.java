@@ -10,6 +10,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.shaded.thrift.server.TThreadPoolServer;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -19,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves {@link ClusterService} to the other servers, over Thrift's binary protocol in fragments.
  *
- * <p>Start it once and close it once. Each open connection has a thread. A violation of {@link
- * RpcLimits} closes that connection only.
+ * <p>Start it once and close it once. Each open connection has a thread. A violation of limits
+ * closes that connection only.
  */
 public final class RpcServer implements AutoCloseable {
 
@@ -30,7 +33,7 @@ public final class RpcServer implements AutoCloseable {
 
   private final InetSocketAddress address;
   private final ClusterService.Iface handler;
-  private final RpcLimits limits;
+  private final Config limits;
   private final RpcSockets sockets;
   private final LongSupplier nanoTicker;
   private final BadConnections badConnections;
@@ -52,7 +55,7 @@ public final class RpcServer implements AutoCloseable {
   public RpcServer(
       InetSocketAddress address,
       ClusterService.Iface handler,
-      RpcLimits limits,
+      Config limits,
       RpcSockets sockets,
       LongSupplier nanoTicker,
       Optional<TunnelServer> tunnels) {
@@ -76,7 +79,11 @@ public final class RpcServer implements AutoCloseable {
     }
     acceptor =
         new Acceptor(
-            bind(), limits.maxConnections(), sockets.handshake(), badConnections, nanoTicker);
+            bind(),
+            limits.get(Settings.RPC_THREADS_MAX),
+            sockets.handshake(),
+            badConnections,
+            nanoTicker);
     workers = newWorkers();
     server =
         new TThreadPoolServer(
@@ -88,14 +95,15 @@ public final class RpcServer implements AutoCloseable {
                         sockets.handshake(),
                         badConnections,
                         tunnels))
-                .transportFactory(FragmentTransport.factory(limits.maxCallBytes()))
+                .transportFactory(
+                    FragmentTransport.factory(limits.get(Settings.RPC_CALL_MAX_BYTES)))
                 .protocolFactory(FragmentProtocol.factory(limits, sockets.identity()))
                 .executorService(workers)
                 .stopTimeoutVal(STOP_SECONDS));
     acceptThread = DaemonThreads.start("zeppelin-cluster-rpc-accept", this::serve);
     checks = DaemonThreads.scheduler("zeppelin-cluster-rpc-checks");
     // Each read of a handshake has a timeout. This check limits the handshake as a whole.
-    long patience = TimeUnit.MILLISECONDS.toNanos(limits.readTimeoutMillis());
+    long patience = TimeUnit.MILLISECONDS.toNanos(limits.get(Fixed.RPC_READ_MS));
     boolean strangers = sockets.handshake() != Handshake.NONE;
     DaemonThreads.repeat(
         checks, () -> acceptor.closeUseless(patience, strangers), 1, 1, TimeUnit.SECONDS);
@@ -134,7 +142,7 @@ public final class RpcServer implements AutoCloseable {
     // The acceptor limits the connections. A thread can run slightly longer than its connection.
     return DaemonThreads.cached(
         "zeppelin-cluster-rpc",
-        2 * limits.maxConnections() + tunnels.map(TunnelServer::maxTunnels).orElse(0));
+        2 * limits.get(Settings.RPC_THREADS_MAX) + tunnels.map(TunnelServer::maxTunnels).orElse(0));
   }
 
   /**

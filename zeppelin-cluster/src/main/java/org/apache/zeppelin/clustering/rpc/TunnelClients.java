@@ -24,7 +24,7 @@ public final class TunnelClients implements AutoCloseable {
   public TunnelClients(RpcSockets sockets, int connectTimeoutMillis, int answerTimeoutMillis) {
     this.sockets = sockets;
     this.connectTimeoutMillis = connectTimeoutMillis;
-    this.answerTimeoutMillis = RpcLimits.positive("answerTimeoutMillis", answerTimeoutMillis);
+    this.answerTimeoutMillis = answerTimeoutMillis;
   }
 
   /**

@@ -35,8 +35,8 @@ public final class TunnelServer {
    */
   public TunnelServer(TunnelTargets targets, int maxTunnels, int connectTimeoutMillis) {
     this.targets = targets;
-    this.maxTunnels = RpcLimits.positive("maxTunnels", maxTunnels);
-    this.connectTimeoutMillis = RpcLimits.positive("connectTimeoutMillis", connectTimeoutMillis);
+    this.maxTunnels = maxTunnels;
+    this.connectTimeoutMillis = connectTimeoutMillis;
     this.places = new Semaphore(maxTunnels);
   }
 

@@ -4,14 +4,10 @@ package org.apache.zeppelin.clustering.runs;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /** Decides when a run is reported as late, and when it must end. Immutable. */
 public final class RunLimits {
-  /** The setting with the time limit of all runs. */
-  public static final String TIMEOUT = "zeppelin.cluster.runs.timeout.ms";
-
-  /** The setting with the time after which an unattended run is reported. */
-  public static final String OVERDUE = "zeppelin.cluster.runs.overdue.ms";
 
   /** The local property of a paragraph that replaces both settings for its note. */
   public static final String NOTE_TIMEOUT = "runTimeoutSeconds";
@@ -31,7 +27,7 @@ public final class RunLimits {
 
   /** For both times, 0 means never. */
   public RunLimits(long timeoutMillis, long overdueMillis) {
-    this(timeoutMillis, overdueMillis, TIMEOUT);
+    this(timeoutMillis, overdueMillis, Settings.RUNS_TIMEOUT_MS.key());
   }
 
   private RunLimits(long timeoutMillis, long overdueMillis, String source) {
@@ -66,7 +62,12 @@ public final class RunLimits {
       return Optional.of(SKIPS);
     }
     return run.isUnattended() && overdueMillis > 0 && ageMillis >= overdueMillis
-        ? Optional.of("The run has not ended after " + time(overdueMillis) + " (" + OVERDUE + ").")
+        ? Optional.of(
+            "The run has not ended after "
+                + time(overdueMillis)
+                + " ("
+                + Settings.RUNS_OVERDUE_MS
+                + ").")
         : Optional.empty();
   }
 

@@ -28,6 +28,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -158,7 +159,7 @@ final class PemSource implements CredentialSource {
         throw new KeyException(
             key
                 + " is encrypted: write its password to a file, and set the path of the file in "
-                + SecuritySettings.TLS_PASSWORD_FILE);
+                + Settings.TLS_PASSWORD_FILE);
       }
       char[] secret = PrivateFile.read(password.get()).toCharArray();
       EncryptedPrivateKeyInfo encrypted =

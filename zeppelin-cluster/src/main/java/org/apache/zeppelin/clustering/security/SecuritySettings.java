@@ -7,15 +7,6 @@ import java.util.Optional;
 /** How the servers of the cluster authenticate each other. Immutable. */
 public final class SecuritySettings {
 
-  public static final String TLS_CERTIFICATE = "zeppelin.cluster.tls.certificate";
-  public static final String TLS_KEY = "zeppelin.cluster.tls.key";
-  public static final String TLS_AUTHORITY = "zeppelin.cluster.tls.authority";
-  public static final String TLS_KEY_STORE = "zeppelin.cluster.tls.keystore";
-  public static final String TLS_TRUST_STORE = "zeppelin.cluster.tls.truststore";
-  public static final String TLS_PASSWORD_FILE = "zeppelin.cluster.tls.password.file";
-  public static final String SECRET_FILE = "zeppelin.cluster.secret.file";
-  public static final String INSECURE = "zeppelin.cluster.insecure";
-
   /** What a server must present to the others. */
   public enum Kind {
     /** Nothing. */

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
@@ -45,12 +48,12 @@ public final class HeartbeatSource {
   private final DetailsSource details = new DetailsSource();
   private final CpuHistory history = new CpuHistory();
 
-  HeartbeatSource(
-      String server, Supplier<Load> sampler, ServerSettings settings, LongSupplier nanoTicker) {
+  HeartbeatSource(String server, Supplier<Load> sampler, Config settings, LongSupplier nanoTicker) {
     this.server = server;
     this.sampler = sampler;
-    this.window = new ResourceWindow(TimeUnit.MILLISECONDS.toNanos(settings.loadWindowMillis()));
-    this.format = settings.format();
+    this.window =
+        new ResourceWindow(TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.LOAD_WINDOW_MS)));
+    this.format = settings.get(Format.ACCEPTED);
     this.nanoTicker = nanoTicker;
   }
 

@@ -13,6 +13,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -49,7 +52,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   private static final int LOOKS_PER_HEARTBEAT = 4;
   private static final int PROBE_THREADS = 4;
 
-  private final ServerSettings settings;
+  private final Config settings;
   private final Probe probe;
   private final LongSupplier nanoTicker;
   private final LongSupplier wallMillis;
@@ -71,7 +74,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   private long term;
   private boolean raising;
 
-  public LeaderSessions(ServerSettings settings, Probe probe) {
+  public LeaderSessions(Config settings, Probe probe) {
     this(settings, probe, System::nanoTime, System::currentTimeMillis);
   }
 
@@ -80,12 +83,12 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
    * @param wallMillis wall clock, only shown to people
    */
   public LeaderSessions(
-      ServerSettings settings, Probe probe, LongSupplier nanoTicker, LongSupplier wallMillis) {
+      Config settings, Probe probe, LongSupplier nanoTicker, LongSupplier wallMillis) {
     this.settings = Objects.requireNonNull(settings, "settings");
     this.probe = Objects.requireNonNull(probe, "probe");
     this.nanoTicker = Objects.requireNonNull(nanoTicker, "nanoTicker");
     this.wallMillis = Objects.requireNonNull(wallMillis, "wallMillis");
-    this.table = new SessionTable(settings.sessionTimeoutNanos() / 2);
+    this.table = new SessionTable(HeartbeatPace.timeoutNanos(settings) / 2);
   }
 
   /** Sets the metadata and starts to check the sessions. Call it once. */
@@ -94,7 +97,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
       throw new IllegalStateException("Already started");
     }
     metadata = Objects.requireNonNull(bound, "metadata");
-    long period = Math.max(1, settings.heartbeatIntervalMillis() / LOOKS_PER_HEARTBEAT);
+    long period = Math.max(1, settings.get(Settings.HEARTBEAT_INTERVAL_MS) / LOOKS_PER_HEARTBEAT);
     DaemonThreads.repeat(looks, this::lookSafely, period, period, TimeUnit.MILLISECONDS);
   }
 
@@ -213,9 +216,9 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     committing.retainAll(due.keySet());
     due.forEach((session, reason) -> end(view, session, reason));
     // A quarter more than the interval. If a server is only late, a probe costs one connection.
-    long silence = settings.heartbeatIntervalNanos(view.sessions().size()) * 5 / 4;
+    long silence = HeartbeatPace.intervalNanos(settings, view.sessions().size()) * 5 / 4;
     table.doubtful(silence, now).forEach(session -> probe(view, session));
-    if (!raising && view.format().number() < settings.format()) {
+    if (!raising && view.format().number() < settings.get(Format.ACCEPTED)) {
       raiseFormat(view);
     }
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -66,7 +67,7 @@ public final class ListedMembers implements Runnable {
     if (left.isPresent()) {
       // The leader has had another version of the file. Only a start can join the cluster.
       if (listed.contains(metadata.serverId())) {
-        exit.accept(left.get() + ". " + MembersFile.SETTING + " lists it: start it again");
+        exit.accept(left.get() + ". " + Settings.MEMBERS_FILE + " lists it: start it again");
       }
     } else if (metadata.status().leading()) {
       List<String> absent = new ArrayList<>(listed);

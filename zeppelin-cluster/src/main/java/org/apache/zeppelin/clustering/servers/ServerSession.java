@@ -16,6 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -48,7 +50,7 @@ final class ServerSession implements AutoCloseable {
   private final Metadata metadata;
   private final ServerIdentity identity;
   private final OwnDrain drain;
-  private final ServerSettings settings;
+  private final Config settings;
   private final HeartbeatSource heartbeats;
   private final ScheduleZone zone;
   private final ScheduleClock clock;
@@ -77,7 +79,7 @@ final class ServerSession implements AutoCloseable {
       Metadata metadata,
       ServerIdentity identity,
       OwnDrain drain,
-      ServerSettings settings,
+      Config settings,
       HeartbeatSource heartbeats,
       ScheduleZone zone,
       ScheduleClock clock,
@@ -90,7 +92,7 @@ final class ServerSession implements AutoCloseable {
     this.zone = zone;
     this.clock = clock;
     this.nanoTicker = nanoTicker;
-    this.lease = new ServerLease(settings.sessionTimeoutNanos());
+    this.lease = new ServerLease(HeartbeatPace.timeoutNanos(settings));
   }
 
   void start() {
@@ -102,7 +104,7 @@ final class ServerSession implements AutoCloseable {
                 inLoop(() -> lost(session.getId(), reason));
               }
             });
-    long periodNanos = settings.heartbeatIntervalNanos() / TICKS_PER_HEARTBEAT;
+    long periodNanos = HeartbeatPace.intervalNanos(settings) / TICKS_PER_HEARTBEAT;
     DaemonThreads.repeat(loop, this::tick, 0, periodNanos, TimeUnit.NANOSECONDS);
   }
 
@@ -158,7 +160,7 @@ final class ServerSession implements AutoCloseable {
     DaemonThreads.offer(
         loop,
         () -> SafeCall.start(() -> metadata.commit(List.of(expire))),
-        (long) (settings.sessionTimeoutNanos() * (1 - ServerLease.USABLE)),
+        (long) (HeartbeatPace.timeoutNanos(settings) * (1 - ServerLease.USABLE)),
         TimeUnit.NANOSECONDS);
   }
 
@@ -176,11 +178,11 @@ final class ServerSession implements AutoCloseable {
     }
     Optional<String> session = lease.current();
     if (!session.isPresent()) {
-      nextTryNanos = now + settings.heartbeatIntervalNanos();
+      nextTryNanos = now + HeartbeatPace.intervalNanos(settings);
       open(now);
     } else if (unanswered < MAX_UNANSWERED) {
       int servers = metadata.local().sessions().size();
-      nextTryNanos = now + settings.heartbeatIntervalNanos(servers);
+      nextTryNanos = now + HeartbeatPace.intervalNanos(settings, servers);
       renew(session.get(), now);
     }
   }
@@ -208,7 +210,7 @@ final class ServerSession implements AutoCloseable {
   private void open(long sentNanos) {
     String session = UUID.randomUUID().toString();
     OpenSessionCommand command =
-        new OpenSessionCommand(session, identity.id(), settings.sessionTimeoutMillis());
+        new OpenSessionCommand(session, identity.id(), settings.get(Settings.SESSION_TIMEOUT_MS));
     opening = true;
     ask(
         () -> metadata.commit(drain.open(command)),
@@ -262,7 +264,7 @@ final class ServerSession implements AutoCloseable {
               zone.received(reply.getTimeZone());
             }
             noticeLapse();
-            if (nanoTicker.getAsLong() - sentNanos < settings.sessionTimeoutNanos()) {
+            if (nanoTicker.getAsLong() - sentNanos < HeartbeatPace.timeoutNanos(settings)) {
               // The time in a later answer is out of date.
               clock.received(reply);
             }
@@ -371,7 +373,9 @@ final class ServerSession implements AutoCloseable {
     Command expire =
         Command.expireSession(new ExpireSessionCommand(session, "the server was stopped"));
     try {
-      metadata.commit(List.of(expire)).get(settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS);
+      metadata
+          .commit(List.of(expire))
+          .get(settings.get(Settings.REQUEST_TIMEOUT_MS), TimeUnit.MILLISECONDS);
       LOG.info("Session closed server={} session={}", identity.id(), session);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -9,6 +9,7 @@ import java.util.TimeZone;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -50,7 +51,7 @@ public final class Servers implements AutoCloseable {
   private boolean closed;
 
   /** Uses the system clock and the resources of this machine. */
-  public Servers(Metadata metadata, ServerIdentity identity, ServerSettings settings) {
+  public Servers(Metadata metadata, ServerIdentity identity, Config settings) {
     this(metadata, identity, settings, new ResourceSampler(), new ElapsedTime());
   }
 
@@ -62,7 +63,7 @@ public final class Servers implements AutoCloseable {
   public Servers(
       Metadata metadata,
       ServerIdentity identity,
-      ServerSettings settings,
+      Config settings,
       Supplier<Load> sampler,
       LongSupplier nanoTicker) {
     this.metadata = Objects.requireNonNull(metadata, "metadata");

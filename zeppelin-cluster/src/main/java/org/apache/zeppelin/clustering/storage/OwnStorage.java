@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
@@ -36,10 +38,10 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.ExportDirectory;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.MirrorBranch;
-import org.apache.zeppelin.clustering.storage.transfer.MirrorSettings;
 import org.apache.zeppelin.clustering.storage.transfer.NoteBackup;
 import org.apache.zeppelin.clustering.storage.transfer.NoteExport;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
@@ -65,8 +67,16 @@ public final class OwnStorage implements AutoCloseable {
   /** Calls that wait for the disk must fail before the timeout of the caller. */
   private static final int DISK_WAIT_PART = 4;
 
+  /** Calls that read from the disk, and those that write, may each occupy an eighth. */
+  private static final int DISK_CALLS_PART = 8;
+
+  /** The messages between servers must be at least this long. */
+  public static final int MIN_CALL_BYTES = 2 * SegmentTransfer.PART_BYTES;
+
   private final Metadata metadata;
-  private final StorageSettings settings;
+  private final Config settings;
+  private final Path directory;
+  private final Optional<Path> formerDirectory;
   private final SegmentTransfer transfer;
   private final SegmentService service;
   private final SegmentReplication replication;
@@ -104,20 +114,36 @@ public final class OwnStorage implements AutoCloseable {
     byte[] get() throws IOException;
   }
 
-  public OwnStorage(Metadata metadata, Peers peers, StorageSettings settings) {
+  /**
+   * @param directory for the notes
+   * @param formerDirectory has the notes to import; empty if they are in another kind of storage
+   * @param names of the files in the plain copy and in backups
+   */
+  public OwnStorage(
+      Metadata metadata,
+      Peers peers,
+      Config settings,
+      Path directory,
+      Optional<Path> formerDirectory,
+      FileNames names) {
+    this.directory = directory;
+    this.formerDirectory = formerDirectory;
     this.metadata = metadata;
     this.settings = settings;
     NoteDisk disk =
-        new NoteDisk(settings.directory(), settings.freeMinBytes(), System::currentTimeMillis);
-    this.transfer = new SegmentTransfer(metadata.serverId(), disk, peers, settings.callMillis());
+        new NoteDisk(
+            directory, settings.get(Settings.NOTES_FREE_MIN_BYTES), System::currentTimeMillis);
+    this.transfer =
+        new SegmentTransfer(
+            metadata.serverId(), disk, peers, settings.get(Settings.CALL_TIMEOUT_MS));
     this.repair = new SegmentRepair(disk, transfer);
     this.service =
         new SegmentService(
             disk,
             transfer,
             repair,
-            settings.maxDiskCalls(),
-            settings.callMillis() / DISK_WAIT_PART);
+            Math.max(1, settings.get(Settings.RPC_THREADS_MAX) / DISK_CALLS_PART),
+            settings.get(Settings.CALL_TIMEOUT_MS) / DISK_WAIT_PART);
     this.replication =
         new SegmentReplication(metadata.serverId(), disk, transfer, System::nanoTime);
     NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
@@ -127,31 +153,34 @@ public final class OwnStorage implements AutoCloseable {
         new NoteRevisions(metadata, disk, transfer, texts, committer, System::currentTimeMillis);
     this.folding = new PatchFolding(metadata, texts, writes);
     this.paths = new NotePaths(metadata);
-    this.duties = new StorageDuties(metadata, disk, peers, transfer, repair, settings.callMillis());
+    this.duties =
+        new StorageDuties(
+            metadata, disk, peers, transfer, repair, settings.get(Settings.CALL_TIMEOUT_MS));
     this.source = new Source(disk);
     this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
     this.copies =
         settings
-            .copyDirectory()
+            .get(Settings.NOTES_COPY_DIR)
             .map(
-                directory ->
+                copy ->
                     new NoteExport(
                         metadata,
                         new ExportDirectory(
-                            directory,
-                            settings.freeMinBytes(),
-                            settings.names(),
+                            copy,
+                            settings.get(Settings.NOTES_FREE_MIN_BYTES),
+                            names,
                             new DurableFiles()),
                         source::text,
                         System::nanoTime,
                         System::currentTimeMillis));
     this.backup =
         new NoteBackup(
-            source, settings.names(), settings.freeMinBytes(), System::currentTimeMillis);
+            source, names, settings.get(Settings.NOTES_FREE_MIN_BYTES), System::currentTimeMillis);
     this.schedule =
         settings
-            .backups()
-            .map(each -> new BackupSchedule(each, this::backupFolder, System::currentTimeMillis));
+            .get(Settings.BACKUP_DIR)
+            .map(
+                any -> new BackupSchedule(settings, this::backupFolder, System::currentTimeMillis));
   }
 
   /**
@@ -242,7 +271,8 @@ public final class OwnStorage implements AutoCloseable {
 
   /** Disk space in bytes that notes can still use. */
   public long freeBytes() {
-    return Math.max(0, settings.directory().toFile().getUsableSpace() - settings.freeMinBytes());
+    return Math.max(
+        0, directory.toFile().getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES));
   }
 
   /**
@@ -252,13 +282,13 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void imports(Collection<String> noteIds) throws IOException {
     paths.imports(noteIds);
-    if (settings.formerDirectory().isPresent()) {
+    if (formerDirectory.isPresent()) {
       Entry store = metadata.local().get(Keys.NOTE_STORE).orElseThrow();
-      ImportMarker marker = new ImportMarker(settings.formerDirectory().get());
+      ImportMarker marker = new ImportMarker(formerDirectory.get());
       String id = store.getValue().getStore().getId();
       importRefused = marker.isOfAnotherStore(id) && !new ImportOrder(store).isComplete();
       marker.mark(id);
-      formerPaths = NoteFiles.paths(settings.formerDirectory().get());
+      formerPaths = NoteFiles.paths(formerDirectory.get());
     }
   }
 
@@ -416,16 +446,16 @@ public final class OwnStorage implements AutoCloseable {
   /**
    * @param session of this server, if it has one
    */
-  public void startMirror(MirrorSettings remote, Supplier<Optional<String>> session) {
-    Path clone = settings.directory().resolveSibling(".mirror-clone");
-    MirrorBranch branch = new MirrorBranch(remote, clone, this::freeBytes);
+  public void startMirror(Supplier<Optional<String>> session) {
+    Path clone = directory.resolveSibling(".mirror-clone");
+    MirrorBranch branch = new MirrorBranch(settings, clone, this::freeBytes);
     GitMirror started = new GitMirror(metadata, source, branch, System::currentTimeMillis);
     mirror = Optional.of(started);
     DaemonThreads.repeat(
         mirrorTimer,
         () -> session.get().ifPresent(started::run),
         0,
-        remote.intervalMillis,
+        settings.get(Settings.MIRROR_INTERVAL_MS),
         TimeUnit.MILLISECONDS);
   }
 
@@ -475,7 +505,7 @@ public final class OwnStorage implements AutoCloseable {
 
     @Override
     public Optional<Path> plainCopy() {
-      return settings.copyDirectory();
+      return settings.get(Settings.NOTES_COPY_DIR);
     }
   }
 

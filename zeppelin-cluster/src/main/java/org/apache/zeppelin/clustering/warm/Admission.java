@@ -19,7 +19,7 @@ public final class Admission {
   private final double cpuThreshold;
 
   /**
-   * @param memoryFraction see {@link WarmSettings#memoryFraction}
+   * @param memoryFraction see zeppelin.cluster.warm.memory.fraction
    * @param cpuThreshold a warm-up must keep the load below it; 1 for no limit
    */
   public Admission(double memoryFraction, double cpuThreshold) {

@@ -9,18 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /** Decides from an interpreter setting whether its processes are warmed, and how. Immutable. */
 public final class WarmRules {
-
-  /** Name of the setting of a server, and of the property of an interpreter: true or false. */
-  public static final String WARM = "zeppelin.cluster.warm";
-
-  /** Property: a cron expression with the times at which the interpreter is warmed. */
-  public static final String AT = WARM + ".at";
-
-  /** Property: code that replaces the default warm-up code of the default interpreter. */
-  static final String CODE = WARM + ".code";
 
   /** Interpreter groups that connect to nothing when they are opened. */
   private static final Set<String> LOCAL_GROUPS =
@@ -80,8 +72,8 @@ public final class WarmRules {
         .anyMatch(OF_PARAGRAPH.asPredicate().or(v -> !ownSession && v.contains("#{user}")))) {
       return false;
     }
-    if (properties.containsKey(WARM)) {
-      return Boolean.parseBoolean(properties.get(WARM));
+    if (properties.containsKey(Settings.WARM.key())) {
+      return Settings.WARM.validIn(properties).orElse(false);
     }
     return LOCAL_GROUPS.contains(group)
         && LOCAL_LAUNCHERS.contains(launcher)
@@ -123,11 +115,12 @@ public final class WarmRules {
     for (String name : classes) {
       steps.add(new WarmUpStep(name, name.equals(SCALA) ? SCALA_END : "", true, steps.isEmpty()));
     }
+    String code = Settings.WARM_CODE.key();
     for (String name : classes) {
-      boolean own = name.equals(all.get(0)) && properties.containsKey(CODE);
-      for (String code :
-          own ? List.of(properties.get(CODE)) : DEFAULT_CODE.getOrDefault(name, List.of())) {
-        String quiet = name.equals(SCALA) ? "{\n" + code + "\n};\n" + SCALA_END : code;
+      boolean own = name.equals(all.get(0)) && properties.containsKey(code);
+      for (String text :
+          own ? List.of(properties.get(code)) : DEFAULT_CODE.getOrDefault(name, List.of())) {
+        String quiet = name.equals(SCALA) ? "{\n" + text + "\n};\n" + SCALA_END : text;
         steps.add(new WarmUpStep(name, quiet, false, false));
       }
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunLimits;
@@ -138,7 +139,9 @@ final class Health {
               Words.count(overdue, "run") + (overdue == 1 ? " is" : " are") + " overdue.",
               "A note cannot run again until its run ends.",
               find,
-              "Cancel a run that hangs, or set a time limit: " + RunLimits.TIMEOUT + "."));
+              "Cancel a run that hangs, or set a time limit: "
+                  + Settings.RUNS_TIMEOUT_MS.key()
+                  + "."));
     }
     if (waiting > 0) {
       statements.add(

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
-import org.apache.zeppelin.clustering.interpreters.placement.PlacementSettings;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -54,7 +54,7 @@ public final class HomeRequests {
     switch (method + " " + path) {
       case "GET homes":
         return Outcome.done(
-            binding ? "" : "Homes have no effect with this " + PlacementSettings.POLICY, list());
+            binding ? "" : "Homes have no effect with this " + Settings.PLACEMENT_POLICY, list());
       case "POST homes":
         return set(new JsonBody(content), who);
       case "POST homes/release":

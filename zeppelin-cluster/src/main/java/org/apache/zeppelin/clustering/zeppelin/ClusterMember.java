@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -218,7 +219,7 @@ final class ClusterMember
                     ? imports().handle(call)
                     : backupSaves().handle(call, gateways.rest::handle),
             services.retries()::submit,
-            settings.notes(),
+            settings.config(),
             services.release(),
             System::nanoTime);
 
@@ -227,7 +228,7 @@ final class ClusterMember
     this.contexts = new RequestContexts(openNotes.owners(), localNotes, saver, this);
     tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
     this.backupSaves =
-        new BackupSaves(services.metadata(), peers, saver, settings.notes(), services.release());
+        new BackupSaves(services.metadata(), peers, saver, settings.config(), services.release());
     this.warming =
         new Warming(
             services,
@@ -242,7 +243,7 @@ final class ClusterMember
                 new ProcessLinks(
                     notebook.getInterpreterSettingManager(), services.connector(), zeppelin),
                 gateways.access.credentials(),
-                settings.warm().timeoutMillis()),
+                settings.config().get(Settings.WARM_TIMEOUT_MS)),
             new WarmNotes(
                 zeppelin,
                 settings.zeppelin(),
@@ -304,9 +305,7 @@ final class ClusterMember
                         services.metadata(), zeppelin, settings.zeppelin(), known, own, this));
     this.runCounts = RunCounts.of(runs());
     this.webhook =
-        settings
-            .webhook()
-            .map(hook -> new Webhook(hook, settings.metadata().clusterName(), tree.local()::path));
+        settings.webhookUrl().map(url -> new Webhook(settings.config(), url, tree.local()::path));
     webhook.ifPresent(hook -> runs().addListener(hook::report));
     webhook.ifPresent(hook -> noteRuns().coordinator().addLateListener(hook::report));
 
@@ -315,7 +314,7 @@ final class ClusterMember
             services.servers(),
             (drain, all) -> openNotes.giveAway(all),
             interpreters.cluster()::giveAway,
-            settings.drainWaitMillis(),
+            settings.config().get(Settings.DRAIN_WAIT_MS),
             System::nanoTime);
   }
 

@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -110,7 +112,7 @@ final class Gateways implements AutoCloseable {
     ClusterSettings settings = services.settings();
     Peers peers = new Peers(services.metadata(), services.clients());
     String serverId = services.servers().id();
-    long callMillis = settings.interpreters().callTimeoutMillis();
+    long callMillis = settings.config().get(Settings.CALL_TIMEOUT_MS);
     this.paragraph =
         new CurrentParagraph(
             noteId ->
@@ -143,7 +145,7 @@ final class Gateways implements AutoCloseable {
             joined,
             fence,
             new StorageWatch(
-                settings.metadata().diskTimeoutMillis(),
+                settings.config().get(Settings.DISK_TIMEOUT_MS),
                 DaemonThreads.pool("cluster-storage-check", 1),
                 System::nanoTime),
             own,
@@ -156,7 +158,7 @@ final class Gateways implements AutoCloseable {
         new HomeRequests(
             services.metadata(),
             () -> services.metadata().status().servers(),
-            settings.placement().followsHomes());
+            Policies.followHomes(settings.config()));
     this.rest =
         new RestGateway(
             new RestAnswers(
@@ -173,7 +175,7 @@ final class Gateways implements AutoCloseable {
                         () -> joined.await().interpreters().idle(),
                         RESTART_WAIT_MILLIS),
                     notices,
-                    services.settings().importBytes()),
+                    services.config().get(Settings.IMPORT_MAX_BYTES)),
                 new LogRequests(
                     serverId, services.metadata(), peers, services.service().calls(), callMillis),
                 new StatusApi(
@@ -187,8 +189,8 @@ final class Gateways implements AutoCloseable {
                     notices,
                     homes,
                     () -> logins().stillLoggedIn(),
-                    settings.adminRole(),
-                    settings.drainWaitMillis(),
+                    settings.config().get(Settings.ADMIN_ROLE),
+                    settings.config().get(Settings.DRAIN_WAIT_MS),
                     System::currentTimeMillis),
                 new RunRequests(
                     () -> joined.await().runs(),
@@ -197,7 +199,7 @@ final class Gateways implements AutoCloseable {
                     path -> joined.await().tree().local().noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
                 homes,
-                new Rights(settings.adminRole()),
+                new Rights(settings.config().get(Settings.ADMIN_ROLE)),
                 settings.securityWarning().orElse("")),
             clientSessions,
             () -> joined.await().openNotes(),

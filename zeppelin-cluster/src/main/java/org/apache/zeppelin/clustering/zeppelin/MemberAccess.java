@@ -151,7 +151,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   /** Applies a file that an administrator has supplied to the notes of this server. */
   private void unlockFormerNotes() throws IOException {
-    Optional<Path> formerDirectory = services.settings().storage().formerDirectory();
+    Optional<Path> formerDirectory = services.settings().formerDirectory();
     if (formerDirectory.isPresent()
         && FormerPermissions.lockedNotes(services.metadata().local()) > 0) {
       List<String> noteIds =

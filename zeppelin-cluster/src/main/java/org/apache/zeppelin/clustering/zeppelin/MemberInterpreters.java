@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.Evictions;
 import org.apache.zeppelin.clustering.idle.IdleProcesses;
@@ -118,11 +119,11 @@ final class MemberInterpreters implements AutoCloseable {
             groups,
             new FormerProcesses(
                 () -> releases(services.metadata().local()),
-                configured.interpreters().closeTimeoutMillis()),
+                configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
             versions,
             launches,
             links,
-            configured.confEnvironment());
+            configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
     this.cluster =
         new InterpreterCluster(
             services.metadata(),
@@ -131,8 +132,8 @@ final class MemberInterpreters implements AutoCloseable {
             processes,
             call -> events().receive(call),
             services.retries()::submit,
-            new Placement(configured.placement()),
-            configured.interpreters(),
+            new Placement(configured.config()),
+            configured.config(),
             services.release(),
             System::nanoTime);
     this.settings =
@@ -141,7 +142,9 @@ final class MemberInterpreters implements AutoCloseable {
         new AngularVariables(cluster.processes(), manager, noteId -> owners.get().owns(noteId));
     this.values =
         new SharedValues(
-            cluster.processes(), services.connector(), configured.valuesTimeoutMillis());
+            cluster.processes(),
+            services.connector(),
+            configured.config().get(Settings.VALUES_TIMEOUT_MS));
     this.live =
         new LiveOutput(
             cluster.runs(),
@@ -180,7 +183,7 @@ final class MemberInterpreters implements AutoCloseable {
             cluster,
             gateways.paragraph,
             live,
-            configured.interpreters().graceMillis(),
+            configured.config().get(Settings.INTERPRETER_GRACE_MS),
             System::nanoTime);
     cluster.use().waitWith(silence);
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
@@ -205,7 +208,8 @@ final class MemberInterpreters implements AutoCloseable {
             groups,
             gateways.paragraph,
             group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
-    this.replacement = new Replacement(services.metadata(), cluster, configured.warm().on());
+    this.replacement =
+        new Replacement(services.metadata(), cluster, configured.config().get(Settings.WARM));
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
     this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
@@ -220,14 +224,13 @@ final class MemberInterpreters implements AutoCloseable {
             peers,
             cluster,
             local,
-            configured.idle(),
-            configured.serverSettings(),
+            configured.config(),
             System::nanoTime);
     cluster
         .machine()
         .measureWith(
             new ThisMachine(new Machine(configured.ownHost()), local::properties),
-            configured.machine(),
+            configured.config(),
             new MemoryNotices(
                     idle.records(), ends, cluster.runs().ofProcesses(), services.servers())
                 ::warn);
@@ -238,8 +241,8 @@ final class MemberInterpreters implements AutoCloseable {
             peers,
             idle,
             local,
-            configured.idle(),
-            configured.interpreters().callTimeoutMillis()));
+            configured.config(),
+            configured.config().get(Settings.CALL_TIMEOUT_MS)));
     services.servers().heartbeats().reportAttached(inPlace::attached);
     services.servers().heartbeats().reportNotReady(new SettingReadiness(manager)::notReady);
     this.takeover =
@@ -266,7 +269,7 @@ final class MemberInterpreters implements AutoCloseable {
     }
     return drain.isPresent()
         ? drain.get() == Drain.STAY
-        : services.settings().keepOnStop()
+        : services.config().get(Settings.INTERPRETER_KEEP_ON_STOP)
             && hasSuccessor(services.metadata().local(), services.servers().id());
   }
 
@@ -369,7 +372,8 @@ final class MemberInterpreters implements AutoCloseable {
 
   @Override
   public void close() {
-    if (services.settings().keepOnStop() && services.servers().drain().isEmpty()) {
+    if (services.config().get(Settings.INTERPRETER_KEEP_ON_STOP)
+        && services.servers().drain().isEmpty()) {
       LOGGER.warn("Server stopped without a drain processesKeepRunning={}", processesStay());
     }
     takeover.close();

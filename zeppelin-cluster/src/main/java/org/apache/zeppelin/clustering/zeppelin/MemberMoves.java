@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.notes.forwarding.MoveHost;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
@@ -25,7 +26,7 @@ final class MemberMoves implements MoveHost {
 
   @Override
   public long aloneMillis() {
-    return services.settings().noteMoveMillis();
+    return services.config().get(Settings.NOTE_MOVE_MS);
   }
 
   @Override

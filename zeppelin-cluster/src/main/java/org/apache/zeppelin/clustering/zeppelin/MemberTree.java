@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -107,7 +108,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
             follower,
             openNotes,
             services.retries()::submit,
-            services.settings().maxNotes());
+            services.config().get(Settings.NOTES_MAX));
     actions = new TreeActions(local, tree, files, storage, saver, this);
   }
 

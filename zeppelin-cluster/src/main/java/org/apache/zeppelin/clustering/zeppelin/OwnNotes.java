@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
@@ -92,7 +93,7 @@ final class OwnNotes {
               joined.localNotes().users().parsed(note, json);
             }
           });
-      Optional<Path> directory = services.settings().storage().formerDirectory();
+      Optional<Path> directory = services.settings().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
       NoteImport imports =
@@ -132,7 +133,7 @@ final class OwnNotes {
                 .filter(store -> new ImportOrder(store).isComplete())
                 .ifPresent(store -> former.check(store.getValue().getStore().getId())),
         0,
-        services.settings().formerCheckMillis(),
+        services.config().get(Settings.NOTES_FORMER_CHECK_MS),
         TimeUnit.MILLISECONDS);
   }
 

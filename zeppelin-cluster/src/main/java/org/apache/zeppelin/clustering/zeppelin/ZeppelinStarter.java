@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterStarter;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -34,7 +35,7 @@ public final class ZeppelinStarter implements ClusterStarter {
     StartCheck.require(Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);
-    MenuEntry.add(configuration, settings.pageFailover());
+    MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
     module = ClusterModule.create(settings, zeppelin);
     return Optional.of(module);
   }

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -18,7 +21,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -55,7 +57,13 @@ public abstract class PermissionServers {
                 throw new IllegalStateException("no REST here");
               },
               (key, commands) -> node.metadata.commit(commands),
-              new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
+              Config.DEFAULTS
+                  .with(Fixed.USER_WAIT_MS, 4_000)
+                  .with(Fixed.HANDLING_MS, 4_000)
+                  .with(Fixed.WAITING_TEXTS_MAX, 100)
+                  .with(Settings.RPC_THREADS_MAX, 80)
+                  .with(Settings.NOTE_IDLE_MS, 600_000)
+                  .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
               "test",
               System::nanoTime);
       open.add(notes);

@@ -11,6 +11,8 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -43,7 +45,11 @@ public class EvictionsTest {
     when(servers.id()).thenReturn("a");
     when(servers.loads().getServers()).thenReturn(List.of());
     IdleProcesses here = mock(IdleProcesses.class);
-    IdleSettings settings = new IdleSettings(0, 0, 0, 0, 1, 0);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.IDLE_WARM_TIMEOUT_MS, 0)
+            .with(Settings.IDLE_NOTICE_MS, 0)
+            .with(Settings.IDLE_CHECK_MS, 1);
     Evictions evictions =
         new Evictions(metadata, servers, null, here, mock(LocalIdle.class), settings, 1);
     GroupRequest start = mock(GroupRequest.class);

@@ -9,6 +9,9 @@ import static org.junit.Assert.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.junit.Test;
 
 /** When an idle process gets its notice, and when it is stopped. */
@@ -73,24 +76,41 @@ public class IdleClockTest {
 
   @Test
   public void onlyWarmProcessesHaveALimitUnlessOneIsSet() {
-    IdleSettings settings = new IdleSettings(0, 600, 0, 900, 1, 0);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.IDLE_WARM_TIMEOUT_MS, 600)
+            .with(Settings.IDLE_NOTICE_MS, 900)
+            .with(Settings.IDLE_CHECK_MS, 1);
     IdleClock clock = idleSinceZero();
-    assertEquals(IdleClock.Step.NOTHING, clock.next(settings.ofUsed(Map.of(), true), 1L << 40));
-    assertEquals(IdleClock.Step.STOP, clock.next(settings.ofWarm(Map.of(), 0), 600));
-    assertEquals(IdleClock.Step.NOTHING, clock.next(settings.ofWarm(Map.of(), 400), 999));
-    assertEquals(IdleClock.Step.STOP, clock.next(settings.ofWarm(Map.of(), 400), 1_000));
+    assertEquals(
+        IdleClock.Step.NOTHING, clock.next(IdleLimit.ofUsed(settings, Map.of(), true), 1L << 40));
+    assertEquals(IdleClock.Step.STOP, clock.next(IdleLimit.ofWarm(settings, Map.of(), 0), 600));
+    assertEquals(
+        IdleClock.Step.NOTHING, clock.next(IdleLimit.ofWarm(settings, Map.of(), 400), 999));
+    assertEquals(IdleClock.Step.STOP, clock.next(IdleLimit.ofWarm(settings, Map.of(), 400), 1_000));
   }
 
   @Test
   public void aPropertyOverridesTheLimitForAll() {
-    IdleSettings settings = new IdleSettings(5, 0, 0, 0, 1, 0);
-    assertEquals(5, settings.ofUsed(Map.of(IdleSettings.TIMEOUT, " "), true).stopMillis);
-    assertEquals(0, settings.ofUsed(Map.of(IdleSettings.TIMEOUT, "0"), true).stopMillis);
-    assertEquals(70, settings.ofUsed(Map.of(IdleSettings.TIMEOUT, "70"), true).stopMillis);
-    for (String wrong : List.of("-1", "1h", "9".repeat(30))) {
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.IDLE_TIMEOUT_MS, 5)
+            .with(Settings.IDLE_WARM_TIMEOUT_MS, 0)
+            .with(Settings.IDLE_NOTICE_MS, 0)
+            .with(Settings.IDLE_CHECK_MS, 1);
+    assertEquals(
+        5,
+        IdleLimit.ofUsed(settings, Map.of(Settings.IDLE_TIMEOUT_MS.key(), " "), true).stopMillis);
+    assertEquals(
+        0,
+        IdleLimit.ofUsed(settings, Map.of(Settings.IDLE_TIMEOUT_MS.key(), "0"), true).stopMillis);
+    assertEquals(
+        70,
+        IdleLimit.ofUsed(settings, Map.of(Settings.IDLE_TIMEOUT_MS.key(), "70"), true).stopMillis);
+    for (String wrong : List.of("-1", "soon", "9".repeat(30))) {
       assertThrows(
-          IllegalArgumentException.class,
-          () -> settings.ofUsed(Map.of(IdleSettings.TIMEOUT, wrong), true));
+          InvalidSettingException.class,
+          () -> IdleLimit.ofUsed(settings, Map.of(Settings.IDLE_TIMEOUT_MS.key(), wrong), true));
     }
   }
 }

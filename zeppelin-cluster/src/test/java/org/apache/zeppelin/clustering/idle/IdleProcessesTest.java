@@ -26,12 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.Supervisor;
 import org.apache.zeppelin.clustering.interpreters.UseCheck;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -45,7 +46,6 @@ import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -89,17 +89,13 @@ public class IdleProcessesTest {
     when(other.askUsage(REF, true)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
     when(peers.callOthers(any(), anyLong(), any(), any()))
         .thenAnswer(call -> callOther(call.getArgument(2), call.getArgument(3)));
-    IdleSettings settings = new IdleSettings(1_000, 1_000, 0, 0, Integer.MAX_VALUE, 0);
-    idle =
-        new IdleProcesses(
-            metadata,
-            servers,
-            peers,
-            cluster,
-            local,
-            settings,
-            new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD),
-            nanos::get);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.IDLE_TIMEOUT_MS, 1_000)
+            .with(Settings.IDLE_WARM_TIMEOUT_MS, 1_000)
+            .with(Settings.IDLE_NOTICE_MS, 0)
+            .with(Settings.IDLE_CHECK_MS, Integer.MAX_VALUE);
+    idle = new IdleProcesses(metadata, servers, peers, cluster, local, settings, nanos::get);
     ArgumentCaptor<UseCheck> check = ArgumentCaptor.forClass(UseCheck.class);
     idle.start(Set::of, Set::of);
     idle.close();
@@ -214,7 +210,7 @@ public class IdleProcessesTest {
 
   @Test
   public void anInvalidLimitKeepsIt() throws TException {
-    when(local.properties("s")).thenReturn(Map.of(IdleSettings.TIMEOUT, "soon"));
+    when(local.properties("s")).thenReturn(Map.of(Settings.IDLE_TIMEOUT_MS.key(), "soon"));
     assertKept();
   }
 

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -80,7 +82,13 @@ public class HomesTest {
             homes,
             new Placement(
                 new TestPlacement().with("weight.processes", 0.0).with("max", SLOTS).build()),
-            new InterpreterSettings(1, 1, 0, 0, 1, 1_000),
+            Config.DEFAULTS
+                .with(Settings.START_TIMEOUT_MS, 1)
+                .with(Settings.CALL_TIMEOUT_MS, 1)
+                .with(Settings.PLACEMENT_WAIT_MS, 0)
+                .with(Settings.PLACEMENT_RECHECK_MS, 0)
+                .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 1)
+                .with(Settings.INTERPRETER_GRACE_MS, 1_000),
             () -> 0,
             metrics,
             new WaitingStarts(() -> 0, metrics));

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -84,8 +86,7 @@ public class MachineWatchTest {
             0,
             Runnable::run,
             () -> millis * 1_000_000);
-    watch.measureWith(
-        machine, new MachineSettings(256 * MB, 0.1), (process, text) -> events.add(text));
+    watch.measureWith(machine, Config.DEFAULTS, (process, text) -> events.add(text));
   }
 
   private Map<Long, ProcessMeter.Use> uses() {
@@ -187,8 +188,10 @@ public class MachineWatchTest {
 
   @Test
   public void aLimitWarnsFirstAndToleratesOneHighMeasurement() {
-    when(machine.properties("limited")).thenReturn(Map.of(ProcessGauge.LIMIT, "500"));
-    when(machine.properties("invalid")).thenReturn(Map.of(ProcessGauge.LIMIT, "1g"));
+    when(machine.properties("limited"))
+        .thenReturn(Map.of(Settings.PROCESS_MEMORY_MAX_MB.key(), "500M"));
+    when(machine.properties("invalid"))
+        .thenReturn(Map.of(Settings.PROCESS_MEMORY_MAX_MB.key(), "lots"));
     LaunchedProcess limited = launch("limited", 0);
     launch("invalid", 2_000);
     for (long size : new long[] {900, 450, 900, 450, 600, 700}) {
@@ -197,13 +200,15 @@ public class MachineWatchTest {
     assertEquals(events.toString(), 2, events.size());
     assertTrue(events.get(0), events.get(0).startsWith("Interpreter limited uses 900 MB"));
     assertEquals(
-        "limited: it used 700 MB of memory, and its limit is 500 MB (" + ProcessGauge.LIMIT + ")",
+        "limited: it used 700 MB of memory, and its limit is 500 MB ("
+            + Settings.PROCESS_MEMORY_MAX_MB.key()
+            + ")",
         events.get(1));
   }
 
   @Test
   public void aWarningLastsWhileItsLimitApplies() {
-    when(machine.properties("a")).thenReturn(Map.of(ProcessGauge.LIMIT, "500"));
+    when(machine.properties("a")).thenReturn(Map.of(Settings.PROCESS_MEMORY_MAX_MB.key(), "500"));
     launch("a", 450);
     seconds(3, () -> {});
     assertEquals(Set.of("a"), watch.nearLimit());

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -223,7 +224,7 @@ public class ManagedProcessTest {
                 () -> withSessions(1).closeSession("ann", () -> {}, sessions -> {}))
             .getMessage();
     answer.complete(null);
-    assertTrue(message, message.contains(InterpreterSettings.CLOSE_TIMEOUT));
+    assertTrue(message, message.contains(Settings.INTERPRETER_CLOSE_TIMEOUT_MS.key()));
   }
 
   private static InterpreterParam param(String session) {

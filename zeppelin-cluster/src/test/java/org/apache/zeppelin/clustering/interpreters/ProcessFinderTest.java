@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -40,7 +42,13 @@ public class ProcessFinderTest {
           null,
           null,
           changes,
-          new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000, 1_000),
+          Config.DEFAULTS
+              .with(Settings.START_TIMEOUT_MS, 20_000)
+              .with(Settings.CALL_TIMEOUT_MS, 3_000)
+              .with(Settings.PLACEMENT_WAIT_MS, 2_000)
+              .with(Settings.PLACEMENT_RECHECK_MS, 50)
+              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
+              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
           () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
 
   @Test

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
@@ -34,7 +36,13 @@ public class ServerChoiceTest {
           mock(Candidates.class),
           mock(Homes.class),
           placement,
-          new InterpreterSettings(1, 1, WAIT_MILLIS, 0, 1, 1_000),
+          Config.DEFAULTS
+              .with(Settings.START_TIMEOUT_MS, 1)
+              .with(Settings.CALL_TIMEOUT_MS, 1)
+              .with(Settings.PLACEMENT_WAIT_MS, WAIT_MILLIS)
+              .with(Settings.PLACEMENT_RECHECK_MS, 0)
+              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 1)
+              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
           now::get,
           metrics,
           new WaitingStarts(now::get, metrics));

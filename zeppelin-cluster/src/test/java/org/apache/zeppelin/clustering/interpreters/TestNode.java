@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.idle.IdleProcesses;
-import org.apache.zeppelin.clustering.idle.IdleSettings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
@@ -30,7 +29,6 @@ import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ResourceSampler;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
@@ -41,8 +39,12 @@ public final class TestNode {
 
   static final String RELEASE = "test";
 
-  private static final ServerSettings SERVER_SETTINGS =
-      new ServerSettings(200, 2_000, 2_000, 5_000, Format.UNDERSTOOD);
+  private static final Config SERVER_SETTINGS =
+      Config.DEFAULTS
+          .with(Settings.HEARTBEAT_INTERVAL_MS, 200)
+          .with(Settings.SESSION_TIMEOUT_MS, 2_000)
+          .with(Settings.LOAD_WINDOW_MS, 2_000)
+          .with(Settings.REQUEST_TIMEOUT_MS, 5_000);
 
   public final String id;
   final MetadataServer metadataServer;
@@ -78,14 +80,13 @@ public final class TestNode {
     this.local = world.new Local(id);
     this.metadataServer =
         new MetadataServer(
-            MetadataSettings.builder()
-                .serverId(id)
-                .servers(all)
-                .bindAddress("localhost")
-                .storageDir(dir)
-                .clusterName("test")
-                .requestTimeoutMillis(5_000)
-                .build(),
+            Config.DEFAULTS
+                .with(Settings.SERVER, id)
+                .with(Settings.ADDR, all)
+                .with(Settings.BIND, "localhost")
+                .with(Settings.DIR, dir)
+                .with(Settings.NAME, "test")
+                .with(Settings.REQUEST_TIMEOUT_MS, 5_000),
             Optional.empty());
     this.metadata = metadataServer.metadata();
     this.leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(500));
@@ -107,7 +108,13 @@ public final class TestNode {
             (key, commands) -> laterCommits ? metadata.commit(commands) : new CompletableFuture<>(),
             new Placement(
                 new TestPlacement().with("policy", "local-first").thresholds(1, 1).build()),
-            new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000, 1_000),
+            Config.DEFAULTS
+                .with(Settings.START_TIMEOUT_MS, 20_000)
+                .with(Settings.CALL_TIMEOUT_MS, 3_000)
+                .with(Settings.PLACEMENT_WAIT_MS, 2_000)
+                .with(Settings.PLACEMENT_RECHECK_MS, 50)
+                .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
+                .with(Settings.INTERPRETER_GRACE_MS, 1_000),
             RELEASE,
             System::nanoTime);
     this.service = new DeferredService(id);
@@ -150,8 +157,10 @@ public final class TestNode {
             new Peers(metadata, clients),
             cluster,
             local,
-            new IdleSettings(0, 0, 0, 0, Integer.MAX_VALUE, 0),
-            SERVER_SETTINGS,
+            SERVER_SETTINGS
+                .with(Settings.IDLE_WARM_TIMEOUT_MS, 0)
+                .with(Settings.IDLE_NOTICE_MS, 0)
+                .with(Settings.IDLE_CHECK_MS, Integer.MAX_VALUE),
             System::nanoTime);
     service.serve(idle);
     idle.start(Set::of, Set::of);

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
@@ -53,7 +55,13 @@ public class TimedOutCommitsTest {
           null,
           new PendingConf(metadata, servers),
           mock(ServerChoice.class),
-          new InterpreterSettings(20_000, 3_000, 2_000, 50, 10_000, 1_000),
+          Config.DEFAULTS
+              .with(Settings.START_TIMEOUT_MS, 20_000)
+              .with(Settings.CALL_TIMEOUT_MS, 3_000)
+              .with(Settings.PLACEMENT_WAIT_MS, 2_000)
+              .with(Settings.PLACEMENT_RECHECK_MS, 50)
+              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
+              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
           "test",
           local,
           (key, commands) -> commit(commands));

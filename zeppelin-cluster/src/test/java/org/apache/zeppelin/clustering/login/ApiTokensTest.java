@@ -18,6 +18,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.shiro.subject.SimplePrincipalCollection;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.login.ApiTokens.Created;
 import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
@@ -68,7 +71,16 @@ public class ApiTokensTest {
     return new SharedLogins(
         metadata,
         (key, commands) -> metadata.commit(commands),
-        new LoginSettings(0, 60_000, 0, 4_000, 0, 9, 1, 1, 1, 2, 40),
+        Config.DEFAULTS
+            .with(Settings.LOGIN_STALE_MAX_MS, 0)
+            .with(Fixed.CLOCK_DIFFERENCE_MS, 0)
+            .with(Fixed.USER_WAIT_MS, 4_000)
+            .with(Settings.LOGIN_MAX_PER_USER, 9)
+            .with(Settings.LOGIN_MAX_BYTES, 1)
+            .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
+            .with(Settings.LOGIN_BEGUN_MAX, 1)
+            .with(Settings.TOKEN_MAX_PER_USER, 2)
+            .with(Settings.TOKEN_MAX_DAYS, 40),
         name -> name.toLowerCase(Locale.ROOT),
         principal -> known.getOrDefault(principal.getName(), Account.PRESENT),
         nanos::incrementAndGet,

@@ -14,6 +14,9 @@ import java.util.UUID;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -34,7 +37,16 @@ public class FormerLoginsTest {
       new SharedLogins(
           metadata,
           (key, commands) -> metadata.commit(commands),
-          new LoginSettings(0, 60_000, 300_000, 4_000, 0, 40, 65_536, 1_000, 1_000, 1, 1),
+          Config.DEFAULTS
+              .with(Settings.LOGIN_STALE_MAX_MS, 0)
+              .with(Fixed.CLOCK_DIFFERENCE_MS, 300_000)
+              .with(Fixed.USER_WAIT_MS, 4_000)
+              .with(Settings.LOGIN_MAX_PER_USER, 40)
+              .with(Settings.LOGIN_MAX_BYTES, 65_536)
+              .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1_000)
+              .with(Settings.LOGIN_BEGUN_MAX, 1_000)
+              .with(Settings.TOKEN_MAX_PER_USER, 1)
+              .with(Settings.TOKEN_MAX_DAYS, 1),
           name -> name,
           principal -> Account.PRESENT,
           System::nanoTime,

@@ -5,6 +5,9 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.Random;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.junit.Test;
 
 /** No session may end early, even if other servers see its use late and their clocks differ. */
@@ -12,8 +15,18 @@ public class IdleTimeTest {
 
   private static final long TOUCH = 60_000;
   private static final long CLOCKS = 300_000;
-  private static final LoginSettings SETTINGS =
-      new LoginSettings(1_000, TOUCH, CLOCKS, 1_000, 0, 1, 1, 1, 1, 1, 1);
+  private static final Config SETTINGS =
+      Config.DEFAULTS
+          .with(Settings.LOGIN_STALE_MAX_MS, 1_000)
+          .with(Settings.LOGIN_TOUCH_INTERVAL_MS, TOUCH)
+          .with(Fixed.CLOCK_DIFFERENCE_MS, CLOCKS)
+          .with(Fixed.USER_WAIT_MS, 1_000)
+          .with(Settings.LOGIN_MAX_PER_USER, 1)
+          .with(Settings.LOGIN_MAX_BYTES, 1)
+          .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
+          .with(Settings.LOGIN_BEGUN_MAX, 1)
+          .with(Settings.TOKEN_MAX_PER_USER, 1)
+          .with(Settings.TOKEN_MAX_DAYS, 1);
 
   @Test
   public void aSessionInUseTimesOutOnNoServer() {

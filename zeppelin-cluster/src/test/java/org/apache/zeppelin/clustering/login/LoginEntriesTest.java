@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
@@ -26,7 +29,17 @@ public class LoginEntriesTest {
       new LoginEntries(
           metadata,
           mock(RetryingWriter.class),
-          new LoginSettings(0, 0, 0, WAIT_MILLIS, 0, 1, 1, 1, 1, 1, 1),
+          Config.DEFAULTS
+              .with(Settings.LOGIN_STALE_MAX_MS, 0)
+              .with(Settings.LOGIN_TOUCH_INTERVAL_MS, 0)
+              .with(Fixed.CLOCK_DIFFERENCE_MS, 0)
+              .with(Fixed.USER_WAIT_MS, WAIT_MILLIS)
+              .with(Settings.LOGIN_MAX_PER_USER, 1)
+              .with(Settings.LOGIN_MAX_BYTES, 1)
+              .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
+              .with(Settings.LOGIN_BEGUN_MAX, 1)
+              .with(Settings.TOKEN_MAX_PER_USER, 1)
+              .with(Settings.TOKEN_MAX_DAYS, 1),
           System::nanoTime);
 
   /** Otherwise the pages of some hundred users occupy all threads of the web server. */

@@ -14,6 +14,9 @@ import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.shiro.subject.support.DefaultSubjectContext;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -69,19 +72,18 @@ abstract class LoginServers {
   }
 
   void add(Metadata metadata, long staleMillis) {
-    LoginSettings settings =
-        new LoginSettings(
-            staleMillis,
-            TOUCH_MILLIS,
-            CLOCKS_MILLIS,
-            4_000,
-            0,
-            MAX_LOGINS,
-            MAX_BYTES,
-            MAX_WRITES,
-            MAX_BEGUN,
-            1,
-            1);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.LOGIN_STALE_MAX_MS, staleMillis)
+            .with(Settings.LOGIN_TOUCH_INTERVAL_MS, TOUCH_MILLIS)
+            .with(Fixed.CLOCK_DIFFERENCE_MS, CLOCKS_MILLIS)
+            .with(Fixed.USER_WAIT_MS, 4_000)
+            .with(Settings.LOGIN_MAX_PER_USER, MAX_LOGINS)
+            .with(Settings.LOGIN_MAX_BYTES, MAX_BYTES)
+            .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, MAX_WRITES)
+            .with(Settings.LOGIN_BEGUN_MAX, MAX_BEGUN)
+            .with(Settings.TOKEN_MAX_PER_USER, 1)
+            .with(Settings.TOKEN_MAX_DAYS, 1);
     Set<String> gone = ConcurrentHashMap.newKeySet();
     removed.add(gone);
     logins.add(

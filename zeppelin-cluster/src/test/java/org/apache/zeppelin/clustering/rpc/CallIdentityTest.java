@@ -8,6 +8,9 @@ import static org.junit.Assert.assertTrue;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
@@ -47,7 +50,12 @@ public class CallIdentityTest {
         new RpcServer(
             new InetSocketAddress(LOOPBACK, 0),
             service.handler(),
-            new RpcLimits(64 * 1024, 1000, 600_000, 60_000, 16),
+            Config.DEFAULTS
+                .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+                .with(Settings.RPC_ELEMENTS_MAX, 1000)
+                .with(Fixed.RPC_IDLE_MS, 600_000)
+                .with(Fixed.RPC_READ_MS, 60_000)
+                .with(Settings.RPC_THREADS_MAX, 16),
             sockets(OURS),
             System::nanoTime,
             Optional.empty())) {

@@ -22,6 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
@@ -35,8 +38,12 @@ public class LargeCallsTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int MEBIBYTE = 1024 * 1024;
   private static final int READ_MILLIS = 2_000;
-  private static final RpcLimits LIMITS =
-      new RpcLimits(40 * MEBIBYTE, 1_000, 60_000, READ_MILLIS, 16);
+  private static final Config LIMITS =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 40 * MEBIBYTE)
+          .with(Settings.RPC_ELEMENTS_MAX, 1_000)
+          .with(Fixed.RPC_READ_MS, READ_MILLIS)
+          .with(Settings.RPC_THREADS_MAX, 16);
 
   private final AtomicInteger calls = new AtomicInteger();
   private final List<AutoCloseable> toClose = new ArrayList<>();
@@ -113,7 +120,12 @@ public class LargeCallsTest {
   public void theRefusalOfATooLargeAnswerNamesTheSetting() throws Exception {
     RpcClients small =
         new RpcClients(
-            new RpcClientSettings(1_000, 8, 8, 30_000, 50, MEBIBYTE),
+            Config.DEFAULTS
+                .with(Fixed.RPC_CONNECT_MS, 1_000)
+                .with(Settings.RPC_THREADS_MAX, 16)
+                .with(Fixed.RPC_IDLE_MAX, 8)
+                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
+                .with(Settings.RPC_CALL_MAX_BYTES, MEBIBYTE),
             RpcSockets.plain(),
             System::nanoTime);
     toClose.add(small);

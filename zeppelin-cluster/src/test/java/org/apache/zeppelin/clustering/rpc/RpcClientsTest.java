@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -35,8 +38,12 @@ import org.junit.Test;
 public class RpcClientsTest {
 
   private static final String LOOPBACK = "127.0.0.1";
-  private static final RpcClientSettings ALWAYS_TRUSTING =
-      new RpcClientSettings(1_000, 128, 8, 30_000, 30_000, 1024 * 1024);
+  private static final Config ALWAYS_TRUSTING =
+      Config.DEFAULTS
+          .with(Fixed.RPC_CONNECT_MS, 1_000)
+          .with(Fixed.RPC_IDLE_MAX, 8)
+          .with(Fixed.RPC_TRUST_IDLE_MS, 30_000)
+          .with(Settings.RPC_CALL_MAX_BYTES, 1024 * 1024);
   private static final RpcCall<Boolean> CHECK =
       client -> {
         client.checkProcess(new ProcessRef("md", 1));
@@ -67,7 +74,7 @@ public class RpcClientsTest {
     return server;
   }
 
-  private RpcClients clients(RpcClientSettings settings) {
+  private RpcClients clients(Config settings) {
     RpcClients clients = new RpcClients(settings, RpcSockets.plain(), System::nanoTime);
     toClose.add(clients);
     return clients;
@@ -246,7 +253,11 @@ public class RpcClientsTest {
     SSLContext tls = SSLContext.getDefault();
     RpcClients clients =
         new RpcClients(
-            new RpcClientSettings(600_000, 128, 8, 30_000, 30_000, 1024 * 1024),
+            Config.DEFAULTS
+                .with(Fixed.RPC_CONNECT_MS, 600_000)
+                .with(Fixed.RPC_IDLE_MAX, 8)
+                .with(Fixed.RPC_TRUST_IDLE_MS, 30_000)
+                .with(Settings.RPC_CALL_MAX_BYTES, 1024 * 1024),
             RpcSockets.tls(() -> tls, any -> true),
             System::nanoTime);
     toClose.add(clients);
@@ -292,7 +303,14 @@ public class RpcClientsTest {
           firstArrived.countDown();
           end.await();
         };
-    RpcClients clients = clients(new RpcClientSettings(1_000, 1, 8, 30_000, 50, 1024));
+    RpcClients clients =
+        clients(
+            Config.DEFAULTS
+                .with(Fixed.RPC_CONNECT_MS, 1_000)
+                .with(Settings.RPC_THREADS_MAX, 2)
+                .with(Fixed.RPC_IDLE_MAX, 8)
+                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
+                .with(Settings.RPC_CALL_MAX_BYTES, 1024));
     ExecutorService callers = Executors.newCachedThreadPool();
     try {
       Future<Boolean> first = callers.submit(() -> clients.call(LOOPBACK, port, 60_000, CHECK));
@@ -319,7 +337,14 @@ public class RpcClientsTest {
         process -> {
           throw new StaleException("x".repeat(4096), 1);
         };
-    RpcClients clients = clients(new RpcClientSettings(1_000, 8, 8, 30_000, 50, 1024));
+    RpcClients clients =
+        clients(
+            Config.DEFAULTS
+                .with(Fixed.RPC_CONNECT_MS, 1_000)
+                .with(Settings.RPC_THREADS_MAX, 16)
+                .with(Fixed.RPC_IDLE_MAX, 8)
+                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
+                .with(Settings.RPC_CALL_MAX_BYTES, 1024));
     assertThrows(RefusedException.class, () -> clients.call(LOOPBACK, port, 1_000, CHECK));
   }
 

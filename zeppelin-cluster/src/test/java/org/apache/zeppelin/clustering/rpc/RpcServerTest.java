@@ -23,6 +23,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.junit.After;
@@ -32,7 +35,13 @@ import org.junit.Test;
 public class RpcServerTest {
 
   private static final String LOOPBACK = "127.0.0.1";
-  private static final RpcLimits SMALL = new RpcLimits(64 * 1024, 1000, 600_000, 300, 16);
+  private static final Config SMALL =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+          .with(Settings.RPC_ELEMENTS_MAX, 1000)
+          .with(Fixed.RPC_IDLE_MS, 600_000)
+          .with(Fixed.RPC_READ_MS, 300)
+          .with(Settings.RPC_THREADS_MAX, 16);
 
   /** Other tests in this JVM may have left them. */
   private final Set<Thread> earlier = Thread.getAllStackTraces().keySet();
@@ -100,7 +109,13 @@ public class RpcServerTest {
   public void aFrameOverTheLimitClosesOnlyItsConnection() throws Exception {
     server.close();
     // No timeout can close the connection.
-    RpcLimits patient = new RpcLimits(64 * 1024, 1000, 600_000, 600_000, 16);
+    Config patient =
+        Config.DEFAULTS
+            .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+            .with(Settings.RPC_ELEMENTS_MAX, 1000)
+            .with(Fixed.RPC_IDLE_MS, 600_000)
+            .with(Fixed.RPC_READ_MS, 600_000)
+            .with(Settings.RPC_THREADS_MAX, 16);
     server =
         new RpcServer(
             new InetSocketAddress(LOOPBACK, 0),
@@ -185,15 +200,15 @@ public class RpcServerTest {
     ExecutorService callers = Executors.newCachedThreadPool();
     try {
       List<Future<?>> calls = new ArrayList<>();
-      for (int i = 0; i < 2 * SMALL.maxConnections(); i++) {
+      for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
         calls.add(callers.submit(() -> call(60_000)));
       }
-      begun.acquire(SMALL.maxConnections());
+      begun.acquire(SMALL.get(Settings.RPC_THREADS_MAX));
       end.countDown();
       for (Future<?> call : calls) {
         call.get();
       }
-      assertEquals(2 * SMALL.maxConnections(), service.calls.get());
+      assertEquals(2 * SMALL.get(Settings.RPC_THREADS_MAX), service.calls.get());
     } finally {
       callers.shutdownNow();
     }
@@ -204,7 +219,7 @@ public class RpcServerTest {
   public void idleConnectionsAreClosedForNewCalls() throws Exception {
     List<Socket> held = new ArrayList<>();
     try {
-      for (int i = 0; i < 2 * SMALL.maxConnections(); i++) {
+      for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
         held.add(connect());
       }
       call(60_000);

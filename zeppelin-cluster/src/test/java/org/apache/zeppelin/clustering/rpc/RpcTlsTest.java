@@ -22,6 +22,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.security.ClusterTls;
@@ -38,10 +41,21 @@ import org.junit.rules.TemporaryFolder;
 
 public class RpcTlsTest {
 
-  private static final RpcLimits LIMITS = new RpcLimits(64 * 1024, 1000, 60_000, 5_000, 16);
+  private static final Config LIMITS =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+          .with(Settings.RPC_ELEMENTS_MAX, 1000)
+          .with(Fixed.RPC_READ_MS, 5_000)
+          .with(Settings.RPC_THREADS_MAX, 16);
 
   /** With a short timeout for the handshake. */
-  private static final RpcLimits HASTY = new RpcLimits(64 * 1024, 1000, 5_000, 500, 16);
+  private static final Config HASTY =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+          .with(Settings.RPC_ELEMENTS_MAX, 1000)
+          .with(Fixed.RPC_IDLE_MS, 5_000)
+          .with(Fixed.RPC_READ_MS, 500)
+          .with(Settings.RPC_THREADS_MAX, 16);
 
   private static final String HOST = "localhost";
   private static final String SECRET = "0123456789abcdefghij";
@@ -66,12 +80,12 @@ public class RpcTlsTest {
     return serve(tls, LIMITS);
   }
 
-  private RpcServer serve(ClusterTls tls, RpcLimits limits) throws IOException {
+  private RpcServer serve(ClusterTls tls, Config limits) throws IOException {
     open.add(tls);
     return serve(RpcSockets.tls(tls, peer -> PeerNames.oneOf(peer, members)), limits);
   }
 
-  private RpcServer serve(RpcSockets sockets, RpcLimits limits) throws IOException {
+  private RpcServer serve(RpcSockets sockets, Config limits) throws IOException {
     RpcServer serving =
         new RpcServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
 import org.apache.zeppelin.clustering.fuzz.Wire;
@@ -43,8 +46,13 @@ public class ServicePortFuzzTest {
   private static final int KEPT_MEGABYTES = 32;
   private static final int CONNECTIONS = 64;
   private static final int PATIENCE_MILLIS = 200;
-  private static final RpcLimits LIMITS =
-      new RpcLimits(64 * 1024, 1_000, 10_000, PATIENCE_MILLIS, CONNECTIONS);
+  private static final Config LIMITS =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+          .with(Settings.RPC_ELEMENTS_MAX, 1_000)
+          .with(Fixed.RPC_IDLE_MS, 10_000)
+          .with(Fixed.RPC_READ_MS, PATIENCE_MILLIS)
+          .with(Settings.RPC_THREADS_MAX, CONNECTIONS);
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

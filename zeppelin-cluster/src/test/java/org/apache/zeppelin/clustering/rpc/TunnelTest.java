@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.TunnelRefusedException.Reason;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -35,7 +38,13 @@ public class TunnelTest {
   private static final String HOST = "localhost";
   private static final int CONNECTIONS = 4;
   private static final int TUNNELS = 6;
-  private static final RpcLimits LIMITS = new RpcLimits(64 * 1024, 1000, 500, 5_000, CONNECTIONS);
+  private static final Config LIMITS =
+      Config.DEFAULTS
+          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
+          .with(Settings.RPC_ELEMENTS_MAX, 1000)
+          .with(Fixed.RPC_IDLE_MS, 500)
+          .with(Fixed.RPC_READ_MS, 5_000)
+          .with(Settings.RPC_THREADS_MAX, CONNECTIONS);
   private static final TunnelRequest REQUEST = new TunnelRequest("asker:1", "md:shared", 7);
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -178,7 +187,7 @@ public class TunnelTest {
     long silent = System.nanoTime();
     Await.until(
         "three times the idle timeout have passed",
-        () -> System.nanoTime() - silent > 3_000_000L * LIMITS.idleTimeoutMillis());
+        () -> System.nanoTime() - silent > 3_000_000L * LIMITS.get(Fixed.RPC_IDLE_MS));
     write(asker, new byte[] {1});
     assertArrayEquals(new byte[] {1}, read(interpreter, 1));
   }

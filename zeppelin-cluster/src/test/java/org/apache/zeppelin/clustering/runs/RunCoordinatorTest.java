@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -825,7 +826,8 @@ public class RunCoordinatorTest {
 
     assertEquals(List.of("false false", "false false", "true false", "true true"), seen);
     assertEquals(Run.Outcome.FAILED, run.outcome());
-    assertTrue(run.error(), run.error().contains("120 min (" + RunLimits.TIMEOUT + ")"));
+    assertTrue(
+        run.error(), run.error().contains("120 min (" + Settings.RUNS_TIMEOUT_MS.key() + ")"));
     assertEquals(List.of("p0"), sent);
   }
 

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
@@ -27,7 +29,11 @@ public class FormatOfferTest {
   private final FakeCluster cluster = new FakeCluster("a:1", "b:1");
   private final LeaderSessions leader =
       new LeaderSessions(
-          new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1, Format.UNDERSTOOD),
+          Config.DEFAULTS
+              .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
+              .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
+              .with(Settings.LOAD_WINDOW_MS, 3_600_000)
+              .with(Settings.REQUEST_TIMEOUT_MS, 1),
           (host, port) -> Probe.Outcome.SILENT);
   private final Metadata second = cluster.join("b:1", Mockito.mock(LeaderDuties.class));
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -26,11 +27,7 @@ public class HeartbeatSourceTest {
   private final Map<String, Integer> runs = new HashMap<>();
   private final AtomicLong nanos = new AtomicLong();
   private final HeartbeatSource source =
-      new HeartbeatSource(
-          "a:1",
-          () -> new Load(1_000, 0, 1_000, 0),
-          new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD),
-          nanos::get);
+      new HeartbeatSource("a:1", () -> new Load(1_000, 0, 1_000, 0), Config.DEFAULTS, nanos::get);
 
   @Test
   public void sendsAllReportsUntilTheLeaderHasThem() {
@@ -61,7 +58,7 @@ public class HeartbeatSourceTest {
 
   @Test
   public void reportsTheFormatToWhichTheServerAgrees() {
-    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, 2);
+    Config settings = Config.DEFAULTS.with(Format.ACCEPTED, 2);
     HeartbeatSource agreeing =
         new HeartbeatSource("a:1", () -> new Load(1_000, 0, 1_000, 0), settings, System::nanoTime);
     assertEquals(2, agreeing.next(SESSION, 0).getFormat());

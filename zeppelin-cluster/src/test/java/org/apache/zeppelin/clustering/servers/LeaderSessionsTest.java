@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -37,9 +39,13 @@ public class LeaderSessionsTest {
 
   private static final String A = "a:6000";
   private static final String B = "b:6000";
-  private static final ServerSettings SLOW =
-      new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1, Format.UNDERSTOOD);
-  private static final long BEAT = SLOW.heartbeatIntervalNanos();
+  private static final Config SLOW =
+      Config.DEFAULTS
+          .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
+          .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
+          .with(Settings.LOAD_WINDOW_MS, 3_600_000)
+          .with(Settings.REQUEST_TIMEOUT_MS, 1);
+  private static final long BEAT = HeartbeatPace.intervalNanos(SLOW);
 
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1000);
   private final Random random = new Random(3);
@@ -77,7 +83,7 @@ public class LeaderSessionsTest {
         .commit(
             List.of(
                 Command.openSession(
-                    new OpenSessionCommand(session, server, SLOW.sessionTimeoutMillis())),
+                    new OpenSessionCommand(session, server, SLOW.get(Settings.SESSION_TIMEOUT_MS))),
                 Command.put(
                     new PutCommand("server/" + server, EntryValue.server(identity.toEntry()))
                         .setSession(session))))
@@ -263,7 +269,12 @@ public class LeaderSessionsTest {
     List<String> many =
         IntStream.range(0, 840).mapToObj(i -> "s" + i + ":6000").collect(Collectors.toList());
     // The interval is so long that the thread of the leader runs no check during the test.
-    ServerSettings slow = new ServerSettings(20_000, 100_000, 20_000, 1, Format.UNDERSTOOD);
+    Config slow =
+        Config.DEFAULTS
+            .with(Settings.HEARTBEAT_INTERVAL_MS, 20_000)
+            .with(Settings.SESSION_TIMEOUT_MS, 100_000)
+            .with(Settings.LOAD_WINDOW_MS, 20_000)
+            .with(Settings.REQUEST_TIMEOUT_MS, 1);
     try (FakeCluster large = new FakeCluster(many.toArray(new String[0]));
         LeaderSessions leader = new LeaderSessions(slow, this::probe, nanos::get, () -> 0L)) {
       metadata = large.join(many.get(0), leader);
@@ -342,8 +353,13 @@ public class LeaderSessionsTest {
 
   @Test
   public void aLeaderDoesNotRaiseTheFormatAboveItsOwnLimit() throws Exception {
-    ServerSettings limited =
-        new ServerSettings(3_600_000, 18_000_000, 3_600_000, 1, Format.FIRST.number());
+    Config limited =
+        Config.DEFAULTS
+            .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
+            .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
+            .with(Settings.LOAD_WINDOW_MS, 3_600_000)
+            .with(Settings.REQUEST_TIMEOUT_MS, 1)
+            .with(Format.ACCEPTED, Format.FIRST.number());
     try (LeaderSessions leader =
         new LeaderSessions(limited, this::probe, nanos::get, random::nextLong)) {
       leader.start(cluster.join(A, leader));

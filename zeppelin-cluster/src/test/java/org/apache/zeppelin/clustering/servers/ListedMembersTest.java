@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -97,7 +98,7 @@ public class ListedMembersTest {
     for (String content : List.of("", "\n", "a:1\nb", "a:1,b:1")) {
       follow(content);
       String said = assertThrows(MetadataException.class, new MembersFile(file)::read).getMessage();
-      assertTrue(said, said.contains(file + " of " + MembersFile.SETTING));
+      assertTrue(said, said.contains(file + " of " + Settings.MEMBERS_FILE.key()));
     }
     verifyNoInteractions(control);
   }

@@ -22,8 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
@@ -44,12 +45,20 @@ public class ServersTest {
   private static final String A = "a:6000";
   private static final String B = "b:6000";
   private static final String C = "c:6000";
-  private static final ServerSettings QUICK =
-      new ServerSettings(40, 400, 200, 2_000, Format.UNDERSTOOD);
+  private static final Config QUICK =
+      Config.DEFAULTS
+          .with(Settings.HEARTBEAT_INTERVAL_MS, 40)
+          .with(Settings.SESSION_TIMEOUT_MS, 400)
+          .with(Settings.LOAD_WINDOW_MS, 200)
+          .with(Settings.REQUEST_TIMEOUT_MS, 2_000);
 
   /** Leases end only by {@link #endLeases}. */
-  private static final ServerSettings PATIENT =
-      new ServerSettings(40, 600_000, 200, 2_000, Format.UNDERSTOOD);
+  private static final Config PATIENT =
+      Config.DEFAULTS
+          .with(Settings.HEARTBEAT_INTERVAL_MS, 40)
+          .with(Settings.SESSION_TIMEOUT_MS, 600_000)
+          .with(Settings.LOAD_WINDOW_MS, 200)
+          .with(Settings.REQUEST_TIMEOUT_MS, 2_000);
 
   /** How far the clocks of the servers are ahead of the leader's. */
   private final AtomicLong aheadNanos = new AtomicLong();
@@ -80,7 +89,7 @@ public class ServersTest {
     return join(id, QUICK);
   }
 
-  private Servers join(String id, ServerSettings settings) {
+  private Servers join(String id, Config settings) {
     // The wall clock returns random values, because it is only shown to people.
     LeaderSessions sessions =
         new LeaderSessions(
@@ -96,10 +105,10 @@ public class ServersTest {
 
   /** Only a heartbeat can renew the leases after this. */
   private void endLeases() {
-    aheadNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(PATIENT.sessionTimeoutMillis()));
+    aheadNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(PATIENT.get(Settings.SESSION_TIMEOUT_MS)));
   }
 
-  private Servers servers(String id, FakeMetadata own, ServerSettings settings) {
+  private Servers servers(String id, FakeMetadata own, Config settings) {
     ServerIdentity identity =
         new ServerIdentity(id, "localhost", 7000, 8080, 12, List.of("gpu"), "0.1", 2.0, 5);
     return new Servers(
@@ -405,32 +414,22 @@ public class ServersTest {
   }
 
   @Test
-  public void settingsAreChecked() {
-    assertTrue(
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> new ServerSettings(1_000, 2_000, 9_000, 1, Format.UNDERSTOOD))
-            .getMessage()
-            .contains("zeppelin.cluster.session.timeout.ms is 2000"));
-    assertThrows(
-        IllegalArgumentException.class, () -> new ServerSettings(0, 1, 1, 1, Format.UNDERSTOOD));
-    assertThrows(
-        IllegalArgumentException.class, () -> new ServerSettings(10, 30, 5, 1, Format.UNDERSTOOD));
-    assertThrows(
-        IllegalArgumentException.class, () -> new ServerSettings(10, 30, 10, 0, Format.UNDERSTOOD));
-  }
-
-  @Test
   public void theHeartbeatIntervalGrowsWithTheNumberOfServers() {
-    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 5_000, Format.UNDERSTOOD);
+    Config settings = Config.DEFAULTS.with(Settings.REQUEST_TIMEOUT_MS, 5_000);
     long second = TimeUnit.SECONDS.toNanos(1);
-    assertEquals(second, settings.heartbeatIntervalNanos(0));
-    assertEquals(second, settings.heartbeatIntervalNanos(30));
-    assertEquals(second * 45 / 30, settings.heartbeatIntervalNanos(45));
-    assertEquals("a third of the timeout", second * 5 / 3, settings.heartbeatIntervalNanos(53));
-    assertEquals(second * 5 / 3, settings.heartbeatIntervalNanos(1_000));
-    ServerSettings often = new ServerSettings(100, 600, 1_000, 1_000, Format.UNDERSTOOD);
-    assertEquals(second / 10, often.heartbeatIntervalNanos(3));
-    assertEquals("a third of the timeout", second / 5, often.heartbeatIntervalNanos(7));
+    assertEquals(second, HeartbeatPace.intervalNanos(settings, 0));
+    assertEquals(second, HeartbeatPace.intervalNanos(settings, 30));
+    assertEquals(second * 45 / 30, HeartbeatPace.intervalNanos(settings, 45));
+    assertEquals(
+        "a third of the timeout", second * 5 / 3, HeartbeatPace.intervalNanos(settings, 53));
+    assertEquals(second * 5 / 3, HeartbeatPace.intervalNanos(settings, 1_000));
+    Config often =
+        Config.DEFAULTS
+            .with(Settings.HEARTBEAT_INTERVAL_MS, 100)
+            .with(Settings.SESSION_TIMEOUT_MS, 600)
+            .with(Settings.LOAD_WINDOW_MS, 1_000)
+            .with(Settings.REQUEST_TIMEOUT_MS, 1_000);
+    assertEquals(second / 10, HeartbeatPace.intervalNanos(often, 3));
+    assertEquals("a third of the timeout", second / 5, HeartbeatPace.intervalNanos(often, 7));
   }
 }

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -30,7 +30,6 @@ import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
@@ -63,7 +62,7 @@ abstract class Member {
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
-    ServerSettings settings = new ServerSettings(1_000, 5_000, 10_000, 10_000, Format.UNDERSTOOD);
+    Config settings = Config.DEFAULTS;
     sessions = new LeaderSessions(settings, (to, port) -> probe(network, to));
     metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
     ServerIdentity identity =
@@ -72,11 +71,10 @@ abstract class Member {
         new Servers(metadata, identity, settings, () -> new Load(1, 0, 1, 0), new ElapsedTime());
     retries =
         new RetryQueue(
-            MetadataSettings.builder()
-                .serverId(id)
-                .servers(List.of(id))
-                .storageDir(SimulatedFiles.ROOT)
-                .build(),
+            Config.DEFAULTS
+                .with(Settings.SERVER, id)
+                .with(Settings.ADDR, List.of(id))
+                .with(Settings.DIR, SimulatedFiles.ROOT),
             metadata::commit);
     fence = new StorageFence(metadata);
     peers =
@@ -97,7 +95,11 @@ abstract class Member {
             new NoBrowsers(),
             handler,
             retries::submit,
-            new NoteSettings(4_500, 2_000, 4_000, 1_000, 64, IDLE_MILLIS, Long.MAX_VALUE),
+            Config.DEFAULTS
+                .with(Fixed.WAITING_TEXTS_MAX, 1_000)
+                .with(Settings.RPC_THREADS_MAX, 512)
+                .with(Settings.NOTE_IDLE_MS, IDLE_MILLIS)
+                .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
             RELEASE,
             System::nanoTime);
     return openNotes;

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
@@ -18,7 +20,6 @@ import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
-import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
@@ -47,16 +48,14 @@ final class StorageServer extends Member {
         new OwnStorage(
             PlantedDefects.in(metadata, promises::newest),
             peers,
-            new StorageSettings(
-                true,
-                ServerDisks.directory(machine().name()),
-                0,
-                CALL_MILLIS,
-                DISK_CALLS,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                FileNames.PORTABLE));
+            Config.DEFAULTS
+                .with(Settings.NOTES_FREE_MIN_BYTES, 0)
+                .with(Settings.CALL_TIMEOUT_MS, CALL_MILLIS)
+                .with(Settings.RPC_THREADS_MAX, 8 * DISK_CALLS)
+                .with(Settings.NOTES_COPY_DIR, Optional.empty()),
+            ServerDisks.directory(machine().name()),
+            Optional.empty(),
+            FileNames.PORTABLE);
     TreeFollower follower =
         new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
     zeppelin = new StorageZeppelin(this, follower, promises);

@@ -24,6 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
@@ -98,16 +100,14 @@ public class OwnStorageTest {
         new OwnStorage(
             node.metadata,
             new Peers(node.metadata, node.clients),
-            new StorageSettings(
-                true,
-                directory(server),
-                freeMinBytes,
-                CALL_MILLIS,
-                8,
-                plainCopy,
-                Optional.empty(),
-                Optional.empty(),
-                FileNames.PORTABLE));
+            Config.DEFAULTS
+                .with(Settings.NOTES_FREE_MIN_BYTES, freeMinBytes)
+                .with(Settings.CALL_TIMEOUT_MS, CALL_MILLIS)
+                .with(Settings.RPC_THREADS_MAX, 64)
+                .with(Settings.NOTES_COPY_DIR, plainCopy),
+            directory(server),
+            Optional.empty(),
+            FileNames.PORTABLE);
     node.serve(storage.rpc());
     return storage;
   }

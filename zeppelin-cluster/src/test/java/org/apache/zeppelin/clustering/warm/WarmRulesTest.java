@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -41,7 +42,7 @@ public class WarmRulesTest {
       assertFalse(master, none.allows(LAUNCHER, Map.of("SPARK_MASTER", master), true));
     }
     assertFalse(spark("SPARK_SUBMIT_OPTIONS", "--master yarn", true));
-    assertFalse(spark(WarmRules.WARM, "false", true));
+    assertFalse(spark(Settings.WARM.key(), "false", true));
     for (List<String> other :
         List.of(
             List.of("jdbc", "StandardInterpreterLauncher"),
@@ -50,7 +51,7 @@ public class WarmRulesTest {
             List.of("python", "K8sStandardInterpreterLauncher"),
             List.of("python", ""))) {
       assertFalse(new WarmRules(other.get(0), Map.of()).allows(other.get(1), Map.of(), true));
-      WarmRules asked = new WarmRules(other.get(0), Map.of(WarmRules.WARM, "true"));
+      WarmRules asked = new WarmRules(other.get(0), Map.of(Settings.WARM.key(), "true"));
       assertTrue(asked.allows(other.get(1), Map.of(), true));
     }
   }
@@ -60,9 +61,10 @@ public class WarmRulesTest {
     assertFalse(spark(PRECODE, "val a = 1", true));
     assertTrue(spark("spark.app.name", "#{user}", true));
     assertFalse(spark("spark.app.name", "#{user}", false));
-    WarmRules ofNote = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{noteId}"));
+    WarmRules ofNote =
+        new WarmRules("spark", Map.of(Settings.WARM.key(), "true", "a", "#{noteId}"));
     assertFalse(ofNote.allows(LAUNCHER, Map.of(), true));
-    WarmRules ofUser = new WarmRules("spark", Map.of(WarmRules.WARM, "true", "a", "#{user}"));
+    WarmRules ofUser = new WarmRules("spark", Map.of(Settings.WARM.key(), "true", "a", "#{user}"));
     assertFalse(ofUser.allows(LAUNCHER, Map.of(), false));
   }
 

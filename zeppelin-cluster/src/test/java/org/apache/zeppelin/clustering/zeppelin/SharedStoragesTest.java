@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockConstruction;
 import static org.mockito.Mockito.verify;
@@ -22,11 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.VFS;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
-import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -167,9 +166,10 @@ public class SharedStoragesTest {
     when(configuration.getConfigFSDir(true)).thenReturn(folder.getRoot().getPath());
     ClusterSettings settings = mock(ClusterSettings.class);
     when(settings.zeppelin()).thenReturn(configuration);
-    doReturn(mock(StorageSettings.class)).when(settings).storage();
+
     ClusterServices services = mock(ClusterServices.class);
     when(services.settings()).thenReturn(settings);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     when(services.storage()).thenReturn(Optional.of(disks));
     return services;
   }

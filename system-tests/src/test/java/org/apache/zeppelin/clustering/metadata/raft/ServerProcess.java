@@ -16,9 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 
@@ -102,15 +104,15 @@ final class ServerProcess {
   public static void main(String[] args) throws IOException {
     try (MetadataServer server =
         new MetadataServer(
-            MetadataSettings.builder()
-                .serverId(args[0])
-                .servers(Arrays.asList(args[1].split(",")))
-                .storageDir(Path.of(args[2]))
+            Config.DEFAULTS
+                .with(Settings.BIND, "127.0.0.1")
+                .with(Settings.SERVER, args[0])
+                .with(Settings.ADDR, Arrays.asList(args[1].split(",")))
+                .with(Settings.DIR, Path.of(args[2]))
                 // An attempt may take as long as the whole request. So a request to a suspended
                 // leader is sent again only when there is a new leader.
-                .attemptTimeoutMillis(20_000)
-                .requestTimeoutMillis(20_000)
-                .build(),
+                .with(Fixed.ATTEMPT_TIMEOUT_MS, 20_000)
+                .with(Settings.REQUEST_TIMEOUT_MS, 20_000),
             Optional.empty())) {
       RaftMetadata metadata = server.metadata();
       server.start(new LocalValueDuties(metadata::local));

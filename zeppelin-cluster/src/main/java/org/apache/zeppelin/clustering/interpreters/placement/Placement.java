@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 
 /**
@@ -20,15 +23,11 @@ public final class Placement {
 
   private static final int PERCENT = 100;
 
-  private final PlacementSettings settings;
+  private final Config settings;
   private final PlacementPolicy policy;
 
-  /**
-   * Uses the policy that the settings name.
-   *
-   * @throws IllegalArgumentException when there is no such policy
-   */
-  public Placement(PlacementSettings settings) {
+  /** Uses the policy that the settings name. */
+  public Placement(Config settings) {
     this.settings = settings;
     this.policy = Policies.named(settings);
   }
@@ -40,7 +39,7 @@ public final class Placement {
    */
   public PlacementDecision decide(PlacementRequest request, List<Candidate> servers) {
     int ofUser = servers.stream().mapToInt(Candidate::userProcesses).sum();
-    int most = settings.maxProcessesPerUser;
+    int most = settings.get(Settings.PLACEMENT_USER_MAX);
     if (most > 0 && ofUser >= most) {
       return PlacementDecision.refused(
               "User "
@@ -94,9 +93,9 @@ public final class Placement {
         .lacking(shortages(atHome));
   }
 
-  /** See {@link PlacementSettings#followsHomes}. */
+  /** See {@link Policies#followHomes}. */
   public boolean followsHomes() {
-    return settings.followsHomes();
+    return Policies.followHomes(settings);
   }
 
   private static Map<String, Shortage> shortages(List<Obstacle> obstacles) {
@@ -119,7 +118,7 @@ public final class Placement {
     if (!server.notReady().isEmpty()) {
       return obstacle(Obstacle.Kind.NOT_READY, server, server.notReady());
     }
-    int ofUser = settings.maxProcessesPerUserPerServer;
+    int ofUser = settings.get(Settings.PLACEMENT_USER_SERVER_MAX);
     if (ofUser > 0 && server.userProcesses() >= ofUser) {
       String what = "runs " + server.userProcesses() + " of " + ofUser + " processes of user ";
       return obstacle(Obstacle.Kind.USER_LIMIT, server, what + request.user());
@@ -133,19 +132,21 @@ public final class Placement {
       String what = "runs " + server.processes() + " of " + most + " processes (" + setting + ")";
       return obstacle(Obstacle.Kind.SERVER_LIMIT, server, what);
     }
-    double cpu = server.cpuWithPending(settings.pendingCpuThousandths);
-    if (isOver(cpu, settings.cpuThreshold())) {
-      return overThreshold(server, Obstacle.Kind.CPU, cpu, settings.cpuThreshold());
+    double cpu = server.cpuWithPending(settings.get(Fixed.PENDING_CPU));
+    double mostCpu = settings.get(Settings.PLACEMENT_THRESHOLD_CPU).orElse(1.0);
+    if (isOver(cpu, mostCpu)) {
+      return overThreshold(server, Obstacle.Kind.CPU, cpu, mostCpu);
     }
-    double memory = server.memoryWithPending(settings.pendingMemoryBytes);
-    if (isOver(memory, settings.memoryThreshold)) {
-      return overThreshold(server, Obstacle.Kind.MEMORY, memory, settings.memoryThreshold);
+    double memory = server.memoryWithPending(settings.get(Fixed.PENDING_MEMORY_BYTES));
+    if (isOver(memory, settings.get(Settings.PLACEMENT_THRESHOLD_MEMORY))) {
+      return overThreshold(
+          server, Obstacle.Kind.MEMORY, memory, settings.get(Settings.PLACEMENT_THRESHOLD_MEMORY));
     }
     return Optional.empty();
   }
 
   private int most(Candidate server) {
-    return server.maxProcesses() > 0 ? server.maxProcesses() : settings.maxProcessesPerServer;
+    return server.maxProcesses() > 0 ? server.maxProcesses() : settings.get(Settings.PLACEMENT_MAX);
   }
 
   private static boolean isOver(double used, double threshold) {

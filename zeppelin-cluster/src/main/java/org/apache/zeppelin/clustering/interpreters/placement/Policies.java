@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 
 /** The built-in placement policies, by their name in the settings. */
@@ -35,12 +38,13 @@ public final class Policies {
 
   private Policies() {}
 
-  /**
-   * Returns the policy that the settings name.
-   *
-   * @throws IllegalArgumentException when there is no such policy; the message names the setting
-   */
-  public static PlacementPolicy named(PlacementSettings settings) {
+  /** True if the policy starts processes at their homes. */
+  public static boolean followHomes(Config settings) {
+    return settings.get(Settings.PLACEMENT_POLICY).equals(TOGETHER);
+  }
+
+  /** Returns the policy that the settings name. */
+  public static PlacementPolicy named(Config settings) {
     Map<String, Order> policies = new TreeMap<>();
     Comparator<Candidate> leastLoaded =
         Comparator.comparingDouble(server -> load(settings, server) / server.weight());
@@ -58,14 +62,7 @@ public final class Policies {
             Comparator.<Candidate, Boolean>comparing(
                     server -> !server.server().equals(request.localServer()))
                 .thenComparing(leastLoaded));
-    Order policy = policies.get(settings.policy());
-    if (policy == null) {
-      throw new IllegalArgumentException(
-          "zeppelin.cluster.placement.policy is '"
-              + settings.policy()
-              + "' but must be one of "
-              + String.join(", ", policies.keySet()));
-    }
+    Order policy = policies.get(settings.get(Settings.PLACEMENT_POLICY));
     return (request, candidates) ->
         candidates.stream()
             .sorted(policy.of(request, candidates).thenComparing(BY_ID))
@@ -73,8 +70,8 @@ public final class Policies {
   }
 
   private static Comparator<Candidate> together(
-      PlacementSettings settings, PlacementRequest request, List<Candidate> all) {
-    double most = settings.togetherThreshold;
+      Config settings, PlacementRequest request, List<Candidate> all) {
+    double most = settings.get(Settings.PLACEMENT_THRESHOLD_TOGETHER);
     Predicate<Candidate> hasRoom =
         server -> most >= 1 || (server.cpu() <= most && server.memory() <= most);
     Map<String, Double> loads =
@@ -93,9 +90,11 @@ public final class Policies {
   }
 
   /** The weighted sum of CPU usage, memory usage and processes per core. An idle server has 0. */
-  private static double load(PlacementSettings settings, Candidate server) {
-    return settings.cpuWeight * server.cpuWithPending(settings.pendingCpuThousandths)
-        + settings.memoryWeight * server.memoryWithPending(settings.pendingMemoryBytes)
-        + settings.processWeight * server.processes() / server.cores();
+  private static double load(Config settings, Candidate server) {
+    return settings.get(Settings.PLACEMENT_WEIGHT_CPU)
+            * server.cpuWithPending(settings.get(Fixed.PENDING_CPU))
+        + settings.get(Settings.PLACEMENT_WEIGHT_MEMORY)
+            * server.memoryWithPending(settings.get(Fixed.PENDING_MEMORY_BYTES))
+        + settings.get(Settings.PLACEMENT_WEIGHT_PROCESSES) * server.processes() / server.cores();
   }
 }

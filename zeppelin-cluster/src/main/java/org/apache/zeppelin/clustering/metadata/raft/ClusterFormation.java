@@ -19,11 +19,12 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /**
  * Delays the start of Raft on a server without metadata until it is certain whether a cluster
@@ -40,15 +41,15 @@ final class ClusterFormation implements AutoCloseable {
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long CLOSE_SECONDS = 10;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftChannels channels;
   private final RaftGroupId group;
   private Server listener;
 
-  ClusterFormation(MetadataSettings settings, RaftChannels channels) {
+  ClusterFormation(Config settings, RaftChannels channels) {
     this.settings = settings;
     this.channels = channels;
-    this.group = RaftOptions.groupId(settings.clusterName());
+    this.group = RaftOptions.groupId(settings.get(Settings.NAME));
   }
 
   /**
@@ -64,14 +65,14 @@ final class ClusterFormation implements AutoCloseable {
    */
   List<PeerStatus> await(
       PeerStatusClient client, Supplier<List<String>> known, Consumer<String> told) {
-    boolean mayForm = settings.servers().contains(settings.serverId());
+    boolean mayForm = settings.get(Settings.ADDR).contains(settings.get(Settings.SERVER));
     List<String> named = List.of();
     long toldAt = 0;
     for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LAST_PAUSE_MILLIS)) {
       List<String> others = known.get();
-      List<PeerStatus> answers = client.askAll(others, settings.attemptTimeoutMillis());
+      List<PeerStatus> answers = client.askAll(others, settings.get(Fixed.ATTEMPT_TIMEOUT_MS));
       if (mayForm
-          ? StartupDecision.isCertain(settings.serverId(), others, answers)
+          ? StartupDecision.isCertain(settings.get(Settings.SERVER), others, answers)
           : answers.stream().anyMatch(answer -> answer.belongs() && answer.hasLog())) {
         return answers;
       }
@@ -96,9 +97,11 @@ final class ClusterFormation implements AutoCloseable {
   private String message(List<String> silent, PeerStatusClient client) {
     String setting =
         "zeppelin.cluster.addr"
-            + (settings.membersFile().isPresent() ? " and " + MembersFile.SETTING : "");
+            + (settings.get(Settings.MEMBERS_FILE).isPresent()
+                ? " and " + Settings.MEMBERS_FILE
+                : "");
     return "Server "
-        + settings.serverId()
+        + settings.get(Settings.SERVER)
         + " has no metadata, and waits for all servers in "
         + setting
         + ": one of them may have the data of an existing cluster. No answer from: "
@@ -116,7 +119,8 @@ final class ClusterFormation implements AutoCloseable {
   void listen() {
     if (listener == null) {
       InetSocketAddress address =
-          new InetSocketAddress(settings.bindAddress(), Membership.port(settings.serverId()));
+          new InetSocketAddress(
+              settings.get(Settings.BIND), Membership.port(settings.get(Settings.SERVER)));
       try {
         listener = channels.open(address).addService(new NoMetadata()).build().start();
       } catch (IOException e) {

@@ -14,8 +14,9 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /**
  * Provides the members of the cluster from this server's log or, before there is one, from the
@@ -24,7 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataSettings;
  */
 final class CurrentMembers {
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final Supplier<RaftConfiguration> configuration;
   private volatile Picture picture;
 
@@ -32,7 +33,7 @@ final class CurrentMembers {
    * @param configuration returns the present configuration, a new object after each change; null
    *     before the server has started
    */
-  CurrentMembers(MetadataSettings settings, Supplier<RaftConfiguration> configuration) {
+  CurrentMembers(Config settings, Supplier<RaftConfiguration> configuration) {
     this.settings = settings;
     this.configuration = configuration;
   }
@@ -95,22 +96,24 @@ final class CurrentMembers {
     private final List<String> others;
     private final Map<RaftPeerId, String> names;
 
-    private Picture(RaftConfiguration of, MetadataSettings settings) {
+    private Picture(RaftConfiguration of, Config settings) {
       this.of = of;
       members =
-          of == null ? Membership.initial(settings.servers(), settings.maxVoters()) : members(of);
+          of == null
+              ? Membership.initial(settings.get(Settings.ADDR), settings.get(Membership.VOTERS))
+              : members(of);
       electorates = of == null ? List.of() : electorates(of);
-      String self = settings.serverId();
+      String self = settings.get(Settings.SERVER);
       belongs = !members.voters().isEmpty() && members.contains(self);
       Set<String> known = new TreeSet<>(members.all());
       if (!belongs) {
-        known.addAll(settings.servers());
+        known.addAll(settings.get(Settings.ADDR));
       }
       known.remove(self);
       others = List.copyOf(known);
       Map<RaftPeerId, String> byId = new HashMap<>();
       members.all().forEach(server -> byId.put(RaftOptions.peerId(server), server));
-      settings.servers().forEach(server -> byId.put(RaftOptions.peerId(server), server));
+      settings.get(Settings.ADDR).forEach(server -> byId.put(RaftOptions.peerId(server), server));
       names = Map.copyOf(byId);
     }
 

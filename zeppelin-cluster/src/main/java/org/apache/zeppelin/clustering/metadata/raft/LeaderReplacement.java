@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.ReplicationLevel;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -31,7 +32,7 @@ final class LeaderReplacement {
   private static final int CONNECT_MILLIS = 100;
 
   private final ExecutorService connects = DaemonThreads.pool("metadata-leader-connect");
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftNode node;
   private final CurrentMembers membership;
   private final PeerClient peers;
@@ -40,7 +41,7 @@ final class LeaderReplacement {
   private final LeaderWatch watch;
 
   LeaderReplacement(
-      MetadataSettings settings,
+      Config settings,
       RaftNode node,
       CurrentMembers membership,
       PeerClient peers,
@@ -51,7 +52,7 @@ final class LeaderReplacement {
     this.membership = membership;
     this.peers = peers;
     this.reachability = reachability;
-    crashed = new CrashedLeader(settings.serverId());
+    crashed = new CrashedLeader(settings.get(Settings.SERVER));
     watch =
         new LeaderWatch(
             new Voter(),
@@ -112,7 +113,7 @@ final class LeaderReplacement {
     public Optional<String> leader() {
       return Optional.ofNullable(node.leader())
           .map(membership::name)
-          .filter(leader -> !leader.equals(settings.serverId()));
+          .filter(leader -> !leader.equals(settings.get(Settings.SERVER)));
     }
 
     @Override

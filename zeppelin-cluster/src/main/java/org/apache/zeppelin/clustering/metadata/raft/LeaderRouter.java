@@ -19,8 +19,10 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,7 @@ final class LeaderRouter {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderRouter.class);
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final CurrentMembers membership;
   private final PeerClient peers;
   private final Supplier<RaftPeerId> leader;
@@ -54,7 +56,7 @@ final class LeaderRouter {
    * @param leader the present leader; null if no leader is known
    */
   LeaderRouter(
-      MetadataSettings settings,
+      Config settings,
       CurrentMembers membership,
       PeerClient peers,
       Supplier<RaftPeerId> leader,
@@ -84,7 +86,8 @@ final class LeaderRouter {
     call.future.whenComplete((result, failure) -> unanswered.remove(call));
     // Each attempt has a timeout, but an Error between two of them would end the retries.
     call.future.orTimeout(
-        settings.requestTimeoutMillis() + settings.attemptTimeoutMillis(), TimeUnit.MILLISECONDS);
+        settings.get(Settings.REQUEST_TIMEOUT_MS) + settings.get(Fixed.ATTEMPT_TIMEOUT_MS),
+        TimeUnit.MILLISECONDS);
     if (closed) {
       fail(call, null);
       return call.future;
@@ -112,7 +115,7 @@ final class LeaderRouter {
 
     long millisLeft() {
       long passed = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - startNanos);
-      return settings.requestTimeoutMillis() - passed;
+      return settings.get(Settings.REQUEST_TIMEOUT_MS) - passed;
     }
   }
 
@@ -174,7 +177,7 @@ final class LeaderRouter {
     CompletableFuture<RaftClientReply> reply = peers.send(target, call.id, call.type, call.message);
     waiting.put(reply, target);
     reply
-        .orTimeout(Math.min(left, settings.attemptTimeoutMillis()), TimeUnit.MILLISECONDS)
+        .orTimeout(Math.min(left, settings.get(Fixed.ATTEMPT_TIMEOUT_MS)), TimeUnit.MILLISECONDS)
         .whenComplete((r, failure) -> waiting.remove(reply))
         .whenCompleteAsync((r, failure) -> settle(call, target, r, failure), executor);
     if (!hinted && !target.equals(leader.get())) {

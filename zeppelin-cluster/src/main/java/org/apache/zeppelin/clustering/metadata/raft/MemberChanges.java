@@ -28,10 +28,12 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +50,7 @@ final class MemberChanges implements Members {
   private static final int ATTEMPT_MILLIS = 15_000;
   private static final long PAUSE_MILLIS = 200;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftChannels channels;
   private final RaftPeerId self;
   private final RaftGroupId group;
@@ -70,7 +72,7 @@ final class MemberChanges implements Members {
    * @param confirm waits until everything in this server's log is committed
    */
   MemberChanges(
-      MetadataSettings settings,
+      Config settings,
       RaftChannels channels,
       CurrentMembers membership,
       RaftNode local,
@@ -79,8 +81,8 @@ final class MemberChanges implements Members {
       Runnable confirm) {
     this.settings = settings;
     this.channels = channels;
-    this.self = RaftOptions.peerId(settings.serverId());
-    this.group = RaftOptions.groupId(settings.clusterName());
+    this.self = RaftOptions.peerId(settings.get(Settings.SERVER));
+    this.group = RaftOptions.groupId(settings.get(Settings.NAME));
     this.membership = membership;
     this.local = local;
     this.present = present;
@@ -99,7 +101,7 @@ final class MemberChanges implements Members {
 
   @Override
   public List<String> waiting(List<String> servers) {
-    return statusClient.askAll(servers, settings.attemptTimeoutMillis()).stream()
+    return statusClient.askAll(servers, settings.get(Fixed.ATTEMPT_TIMEOUT_MS)).stream()
         .filter(status -> !status.belongs())
         .map(PeerStatus::by)
         .collect(Collectors.toList());
@@ -113,13 +115,13 @@ final class MemberChanges implements Members {
     Optional<String> obstacle =
         present().contains(server)
             ? Optional.empty()
-            : statusClient.obstacle(server, settings.attemptTimeoutMillis());
+            : statusClient.obstacle(server, settings.get(Fixed.ATTEMPT_TIMEOUT_MS));
     if (obstacle.isPresent()) {
       throw new MetadataException(obstacle.get());
     }
     change(
         "Server " + server + " could not be added",
-        members -> members.with(server, present, settings.maxVoters()));
+        members -> members.with(server, present, settings.get(Membership.VOTERS)));
   }
 
   @Override
@@ -137,7 +139,7 @@ final class MemberChanges implements Members {
     }
     change(
         "Server " + server + " could not be removed",
-        now -> now.without(server, present, settings.maxVoters()));
+        now -> now.without(server, present, settings.get(Membership.VOTERS)));
   }
 
   private String successor(Membership members, String leader) {
@@ -164,7 +166,7 @@ final class MemberChanges implements Members {
   /** Transfers leadership from this server to another voter. A failure is only logged. */
   void stepDown(long waitMillis) {
     try {
-      lead(successor(present(), settings.serverId()), waitMillis);
+      lead(successor(present(), settings.get(Settings.SERVER)), waitMillis);
     } catch (MetadataException e) {
       LOG.info("Leadership not transferred reason={}", e.getMessage());
     }
@@ -180,7 +182,8 @@ final class MemberChanges implements Members {
     Membership members = leader.members();
     Optional<String> next =
         members.voters().stream()
-            .filter(voter -> !voter.equals(leader.by()) && !voter.equals(settings.serverId()))
+            .filter(
+                voter -> !voter.equals(leader.by()) && !voter.equals(settings.get(Settings.SERVER)))
             .min(Comparator.comparing((String voter) -> !present.test(voter)));
     String why = "entries up to " + leader.committed() + " of the log are missing";
     if (next.isEmpty()) {
@@ -220,7 +223,10 @@ final class MemberChanges implements Members {
   private void change(String failure, UnaryOperator<Membership> change) {
     if (!membership.belongs()) {
       throw new MetadataException(
-          failure + ": this server, " + settings.serverId() + ", is no member of the cluster");
+          failure
+              + ": this server, "
+              + settings.get(Settings.SERVER)
+              + ", is no member of the cluster");
     }
     repeat(
         membership.members(),

@@ -11,11 +11,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ final class MembershipMonitor {
   private static final long LOOK_MILLIS = 100;
   private static final long TELL_MILLIS = 60_000;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final CurrentMembers membership;
   private final LongSupplier term;
   private final Supplier<ClusterIdentity> identity;
@@ -40,7 +41,7 @@ final class MembershipMonitor {
    *     not block
    */
   MembershipMonitor(
-      MetadataSettings settings,
+      Config settings,
       CurrentMembers membership,
       LongSupplier term,
       Supplier<ClusterIdentity> identity,
@@ -61,14 +62,14 @@ final class MembershipMonitor {
    */
   boolean joins(boolean former, List<PeerStatus> answers) {
     List<PeerStatus> told = answers.stream().filter(this::counts).collect(Collectors.toList());
-    StartupDecision startup = StartupDecision.of(settings.serverId(), former, told);
+    StartupDecision startup = StartupDecision.of(settings.get(Settings.SERVER), former, told);
     if (startup == StartupDecision.REMOVED) {
       throw new MetadataException(
           removed(StartupDecision.leader(told).get()) + ". " + prepareReturn());
     }
     emptied =
         startup == StartupDecision.JOIN
-            && told.stream().anyMatch(t -> t.members().contains(settings.serverId()));
+            && told.stream().anyMatch(t -> t.members().contains(settings.get(Settings.SERVER)));
     return startup == StartupDecision.JOIN;
   }
 
@@ -79,12 +80,12 @@ final class MembershipMonitor {
 
   /** A removed server can only return as a new one. Returns what to do, for people. */
   private String prepareReturn() {
-    Path home = settings.storageDir().toAbsolutePath().normalize();
+    Path home = settings.get(Settings.DIR).toAbsolutePath().normalize();
     String byHand =
         "To add it again, move aside "
-            + settings.storageDir()
+            + settings.get(Settings.DIR)
             + ", start the server and add it as a new one";
-    if (!settings.listed().contains(settings.serverId())) {
+    if (!MembersFile.listed(settings).contains(settings.get(Settings.SERVER))) {
       return byHand;
     }
     String time = Instant.now().toString().replace(":", "");
@@ -94,7 +95,7 @@ final class MembershipMonitor {
     } catch (IOException e) {
       return "Its data cannot be moved (" + e + "). " + byHand;
     }
-    return MembersFile.SETTING
+    return Settings.MEMBERS_FILE
         + " lists it, so its data were moved to "
         + aside
         + ". At its next start, it joins as a new server";
@@ -102,7 +103,7 @@ final class MembershipMonitor {
 
   private String removed(PeerStatus leader) {
     return "Server "
-        + settings.serverId()
+        + settings.get(Settings.SERVER)
         + " is no member of the cluster: it was removed, or never added. The leader "
         + leader.by()
         + " reports the members "
@@ -118,7 +119,7 @@ final class MembershipMonitor {
         status.belongs()
             && counts(status)
             && status.leadsSince(term.getAsLong(), membership.index())
-            && !status.members().contains(settings.serverId())
+            && !status.members().contains(settings.get(Settings.SERVER))
             && membership.belongs();
     if (removed) {
       leave(removed(status));
@@ -165,23 +166,23 @@ final class MembershipMonitor {
   private String waits() {
     if (emptied) {
       return "Server "
-          + settings.serverId()
+          + settings.get(Settings.SERVER)
           + " is a member without metadata: it is new, or its disk was emptied. It waits, without a"
           + " vote, until the leader sends the metadata. If there is no leader, start the servers"
           + " that are down. If these have lost the metadata, too, see \"Lost disks\" in"
           + " docs/storage.md";
     }
-    if (settings.membersFile().isPresent()) {
+    if (settings.get(Settings.MEMBERS_FILE).isPresent()) {
       return "Server "
-          + settings.serverId()
+          + settings.get(Settings.SERVER)
           + " waits to be added to the cluster. The leader adds it when "
-          + MembersFile.SETTING
+          + Settings.MEMBERS_FILE
           + " lists it";
     }
     return "Server "
-        + settings.serverId()
+        + settings.get(Settings.SERVER)
         + " waits to be added to the cluster. Send POST {\"address\":\""
-        + settings.serverId()
+        + settings.get(Settings.SERVER)
         + "\"} to /api/cluster/servers of a member ("
         + String.join(", ", membership.others())
         + ")";

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
@@ -26,8 +29,8 @@ import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Members;
+import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.security.ClusterTls;
@@ -65,7 +68,7 @@ public final class MetadataServer implements AutoCloseable {
     CLOSED
   }
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftNode node;
   private final CurrentMembers membership;
   private final RaftChannels channels;
@@ -103,14 +106,14 @@ public final class MetadataServer implements AutoCloseable {
    *
    * @param tls keys and certificates; empty for unencrypted connections. Not closed by this object
    */
-  public MetadataServer(MetadataSettings settings, Optional<ClusterTls> tls) {
+  public MetadataServer(Config settings, Optional<ClusterTls> tls) {
     this.settings = settings;
     channels = new RaftChannels(settings, tls);
     node = new RaftNode(settings);
-    disks = new DiskDecision(settings.serverId(), settings.diskTimeoutMillis());
+    disks = new DiskDecision(settings.get(Settings.SERVER), settings.get(Settings.DISK_TIMEOUT_MS));
     membership = new CurrentMembers(settings, node::configuration);
     admission = new CertificateAdmission(membership);
-    RaftGroupId group = RaftOptions.groupId(settings.clusterName());
+    RaftGroupId group = RaftOptions.groupId(settings.get(Settings.NAME));
     statusClient =
         new PeerStatusClient(group, channels.client(membership.members()), node.identity());
     // On another thread: the caller can be one that polls servers, and close() waits for those.
@@ -119,7 +122,7 @@ public final class MetadataServer implements AutoCloseable {
             settings, membership, node::term, this::identity, () -> callbacks.execute(node::close));
     reachability =
         new Reachability(
-            settings.serverId(),
+            settings.get(Settings.SERVER),
             membership::others,
             () -> membership.members().voters(),
             statusClient,
@@ -143,7 +146,7 @@ public final class MetadataServer implements AutoCloseable {
     reads = new Reads(settings, node, membership, router, peers, appliedState, clock);
     metadata =
         new RaftMetadata(
-            settings.serverId(),
+            settings.get(Settings.SERVER),
             this::status,
             unavailability,
             appliedState,
@@ -161,7 +164,8 @@ public final class MetadataServer implements AutoCloseable {
             statusClient,
             () -> Blocking.await(metadata().commit(List.of())));
     invitations =
-        new Invitations(node.directory(), statusClient, changes, settings.attemptTimeoutMillis());
+        new Invitations(
+            node.directory(), statusClient, changes, settings.get(Fixed.ATTEMPT_TIMEOUT_MS));
     news =
         new CommitBroadcaster(
             clock,
@@ -217,16 +221,16 @@ public final class MetadataServer implements AutoCloseable {
     boolean join = membershipMonitor.joins(former, others);
     if (!former) {
       List<PeerStatus> first = new ArrayList<>(others);
-      first.removeIf(other -> !settings.servers().contains(other.by()));
+      first.removeIf(other -> !settings.get(Settings.ADDR).contains(other.by()));
       node.identity().begin(StartupDecision.identity(join, first));
     }
     role = new LeaderRole(duties, node::leadingTerm);
     answers = new LeaderAnswers(answering, role, reads, appliedState);
     node.start(
         new ReplicatedMachine(
-            settings.format(),
+            settings.get(Format.ACCEPTED),
             appliedState,
-            new SnapshotStore(settings.format()),
+            new SnapshotStore(settings.get(Format.ACCEPTED)),
             answers,
             membership::members,
             node::term,
@@ -236,19 +240,22 @@ public final class MetadataServer implements AutoCloseable {
         channels.serving(
             admission::admits,
             new IdentityGuard(
-                node.identity(), membership, RaftOptions.groupId(settings.clusterName())),
+                node.identity(), membership, RaftOptions.groupId(settings.get(Settings.NAME))),
             new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote),
             new DiskGuard(disks::own)),
         this::withdrawn);
     role.start();
     reachability.start();
     invitations.start();
-    LOG.info("Metadata started server={} members={}", settings.serverId(), membership.members());
+    LOG.info(
+        "Metadata started server={} members={}",
+        settings.get(Settings.SERVER),
+        membership.members());
   }
 
   private List<PeerStatus> askOthers(boolean former, Consumer<String> told) {
     if (former) {
-      return statusClient.askPatiently(known(), settings.attemptTimeoutMillis());
+      return statusClient.askPatiently(known(), settings.get(Fixed.ATTEMPT_TIMEOUT_MS));
     }
     try (ClusterFormation formation = new ClusterFormation(settings, channels)) {
       return formation.await(statusClient, this::known, told);
@@ -258,8 +265,8 @@ public final class MetadataServer implements AutoCloseable {
   /** The other servers that can lead the cluster, or have its only log. */
   private List<String> known() {
     Set<String> known = new TreeSet<>(membership.others());
-    known.addAll(settings.listed());
-    known.remove(settings.serverId());
+    known.addAll(MembersFile.listed(settings));
+    known.remove(settings.get(Settings.SERVER));
     return List.copyOf(known);
   }
 
@@ -309,7 +316,7 @@ public final class MetadataServer implements AutoCloseable {
 
   /** Also checks a directory of a shared storage, which need not exist yet. */
   public void watchSharedDisk(Path directory, DurableFiles files) {
-    diskWatch.addShared(directory, settings.serverId(), files);
+    diskWatch.addShared(directory, settings.get(Settings.SERVER), files);
   }
 
   /** The state of this server's slowest disk. */
@@ -458,7 +465,7 @@ public final class MetadataServer implements AutoCloseable {
     try {
       node.close();
     } catch (RuntimeException e) {
-      LOG.warn("Raft server not closed server={}", settings.serverId(), e);
+      LOG.warn("Raft server not closed server={}", settings.get(Settings.SERVER), e);
     }
     appliedState.close();
     clock.shutdownNow();
@@ -472,6 +479,6 @@ public final class MetadataServer implements AutoCloseable {
     }
     callbacks.shutdown();
     answering.shutdown();
-    LOG.info("Metadata closed server={}", settings.serverId());
+    LOG.info("Metadata closed server={}", settings.get(Settings.SERVER));
   }
 }

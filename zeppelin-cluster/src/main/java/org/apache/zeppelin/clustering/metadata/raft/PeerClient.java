@@ -17,9 +17,10 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /**
@@ -45,15 +46,15 @@ final class PeerClient {
    * @param rpc connections to the other servers; not closed by this object
    */
   PeerClient(
-      MetadataSettings settings,
+      Config settings,
       CurrentMembers membership,
       Function<RaftClientRequest, CompletableFuture<RaftClientReply>> local,
       RaftClientRpc rpc,
       Supplier<ClusterIdentity> identity) {
     this.identity = identity;
     this.membership = membership;
-    this.self = RaftOptions.peerId(settings.serverId());
-    this.group = RaftOptions.groupId(settings.clusterName());
+    this.self = RaftOptions.peerId(settings.get(Settings.SERVER));
+    this.group = RaftOptions.groupId(settings.get(Settings.NAME));
     this.local = local;
     this.rpc = rpc;
   }

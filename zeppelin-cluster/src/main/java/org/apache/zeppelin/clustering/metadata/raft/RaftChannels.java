@@ -18,8 +18,9 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 
 /**
@@ -30,17 +31,17 @@ final class RaftChannels {
 
   private static final int HANDSHAKE_SECONDS = 10;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final Optional<ClusterTls> tls;
 
-  RaftChannels(MetadataSettings settings, Optional<ClusterTls> tls) {
+  RaftChannels(Config settings, Optional<ClusterTls> tls) {
     this.settings = settings;
     this.tls = tls;
   }
 
   /** Connections to the members. */
   RaftClientRpc client(Membership members) {
-    return client(members, settings.attemptTimeoutMillis());
+    return client(members, settings.get(Fixed.ATTEMPT_TIMEOUT_MS));
   }
 
   /**

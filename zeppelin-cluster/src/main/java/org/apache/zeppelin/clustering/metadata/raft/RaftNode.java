@@ -28,11 +28,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,7 @@ final class RaftNode {
   private static final long CLOSE_MILLIS = 10_000;
   private static final long PAUSE_MILLIS = 10;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftGroupId group;
   private final StorageDirectory home;
   private final StartProblems problems;
@@ -56,9 +57,9 @@ final class RaftNode {
   private volatile Supplier<RaftConfiguration> configuration;
   private volatile RaftLog log;
 
-  RaftNode(MetadataSettings settings) {
+  RaftNode(Config settings) {
     this.settings = settings;
-    group = RaftOptions.groupId(settings.clusterName());
+    group = RaftOptions.groupId(settings.get(Settings.NAME));
     home = new StorageDirectory(settings, group, new DurableFiles());
     problems = new StartProblems(settings, home);
     identity = new OwnIdentity(home, () -> log == null ? home.hasLog() : !logIsEmpty());
@@ -100,8 +101,8 @@ final class RaftNode {
     try {
       server =
           RaftServer.newBuilder()
-              .setServerId(RaftOptions.peerId(settings.serverId()))
-              .setGroup(RaftOptions.group(settings.clusterName(), beginning()))
+              .setServerId(RaftOptions.peerId(settings.get(Settings.SERVER)))
+              .setGroup(RaftOptions.group(settings.get(Settings.NAME), beginning()))
               .setOption(home.startupOption())
               .setProperties(properties)
               .setParameters(connections)
@@ -135,8 +136,8 @@ final class RaftNode {
    */
   private Membership beginning() {
     return home.joining()
-        ? Membership.of(List.of(), List.of(settings.serverId()))
-        : Membership.initial(settings.servers(), settings.maxVoters());
+        ? Membership.of(List.of(), List.of(settings.get(Settings.SERVER)))
+        : Membership.initial(settings.get(Settings.ADDR), settings.get(Membership.VOTERS));
   }
 
   /** The members according to the log; null before the start. */
@@ -172,12 +173,13 @@ final class RaftNode {
    * if another server leads by now, or if this server's log ends before the leader's term.
    */
   void stand(RaftPeerId lostLeader) throws IOException {
-    server.startLeaderElection(election(lostLeader, RaftOptions.peerId(settings.serverId())));
+    server.startLeaderElection(
+        election(lostLeader, RaftOptions.peerId(settings.get(Settings.SERVER))));
   }
 
   /** If this server leads, lets a voter stand for election at once. Needs no disk and no lock. */
   void resign(String successor) {
-    RaftPeerId self = RaftOptions.peerId(settings.serverId());
+    RaftPeerId self = RaftOptions.peerId(settings.get(Settings.SERVER));
     try {
       if (self.equals(leader())) {
         server.getServerRpc().startLeaderElection(election(self, RaftOptions.peerId(successor)));

@@ -18,8 +18,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /**
  * Converts the settings of this module to those of Ratis, with the reason for each change of a
@@ -72,7 +74,7 @@ final class RaftOptions {
     return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name));
   }
 
-  static RaftProperties properties(MetadataSettings settings, File raftDir) {
+  static RaftProperties properties(Config settings, File raftDir) {
     RaftProperties properties = new RaftProperties();
     network(properties, settings);
     elections(properties, settings);
@@ -88,7 +90,7 @@ final class RaftOptions {
    *
    * @param attemptMillis longest wait for an answer
    */
-  static RaftProperties clientProperties(MetadataSettings settings, int attemptMillis) {
+  static RaftProperties clientProperties(Config settings, int attemptMillis) {
     RaftProperties properties = new RaftProperties();
     network(properties, settings);
     RaftClientConfigKeys.Rpc.setRequestTimeout(
@@ -96,17 +98,17 @@ final class RaftOptions {
     return properties;
   }
 
-  private static void network(RaftProperties properties, MetadataSettings settings) {
-    int port = Membership.port(settings.serverId());
-    GrpcConfigKeys.Server.setHost(properties, settings.bindAddress());
+  private static void network(RaftProperties properties, Config settings) {
+    int port = Membership.port(settings.get(Settings.SERVER));
+    GrpcConfigKeys.Server.setHost(properties, settings.get(Settings.BIND));
     GrpcConfigKeys.Server.setPort(properties, port);
-    GrpcConfigKeys.Client.setHost(properties, settings.bindAddress());
-    GrpcConfigKeys.Admin.setHost(properties, settings.bindAddress());
+    GrpcConfigKeys.Client.setHost(properties, settings.get(Settings.BIND));
+    GrpcConfigKeys.Admin.setHost(properties, settings.get(Settings.BIND));
     // A message contains one full buffer of the log appender and its envelope.
     GrpcConfigKeys.setMessageSizeMax(
-        properties, SizeInBytes.valueOf(settings.maxMessageBytes() + 2L * MEGABYTE));
+        properties, SizeInBytes.valueOf(settings.get(Settings.MESSAGE_MAX_BYTES) + 2L * MEGABYTE));
     TimeDuration attempt =
-        TimeDuration.valueOf(settings.attemptTimeoutMillis(), TimeUnit.MILLISECONDS);
+        TimeDuration.valueOf(settings.get(Fixed.ATTEMPT_TIMEOUT_MS), TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, attempt);
     RaftClientConfigKeys.Rpc.setRequestTimeout(properties, attempt);
     // The leader answers the pending request of LeaderWatch before the client's timeout.
@@ -116,20 +118,23 @@ final class RaftOptions {
         properties, TimeDuration.valueOf(HOLD_GIVEN_UP_SECONDS, TimeUnit.SECONDS));
   }
 
-  private static void elections(RaftProperties properties, MetadataSettings settings) {
+  private static void elections(RaftProperties properties, Config settings) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(
         properties,
-        TimeDuration.valueOf(settings.electionTimeoutMinMillis(), TimeUnit.MILLISECONDS));
+        TimeDuration.valueOf(
+            settings.get(Settings.ELECTION_TIMEOUT_MIN_MS), TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Rpc.setTimeoutMax(
         properties,
-        TimeDuration.valueOf(settings.electionTimeoutMaxMillis(), TimeUnit.MILLISECONDS));
+        TimeDuration.valueOf(
+            settings.get(Settings.ELECTION_TIMEOUT_MAX_MS), TimeUnit.MILLISECONDS));
     // A server that was away must not depose a leader that the others can reach.
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // After the loss of its majority, a leader cannot stand for election for this time. The default
     // of 10 s would turn a short network failure into 10 s without service.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties,
-        TimeDuration.valueOf(2L * settings.electionTimeoutMaxMillis(), TimeUnit.MILLISECONDS));
+        TimeDuration.valueOf(
+            2L * settings.get(Settings.ELECTION_TIMEOUT_MAX_MS), TimeUnit.MILLISECONDS));
     // After a longer pause (a suspended laptop, a stopped container), Ratis closes the server for
     // good. The default is 1 min. This module is safe after longer pauses, too.
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
@@ -146,7 +151,7 @@ final class RaftOptions {
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
   }
 
-  private static void log(RaftProperties properties, MetadataSettings settings, File raftDir) {
+  private static void log(RaftProperties properties, Config settings, File raftDir) {
     RaftServerConfigKeys.setStorageDir(properties, List.of(raftDir));
     RaftServerConfigKeys.setRemovedGroupsDir(properties, new File(raftDir, "removed"));
     // The other policy drops the entries after a damaged one, and starts without an error.
@@ -162,10 +167,12 @@ final class RaftOptions {
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     // Room for the largest request and its envelope. A larger entry would stop the leader.
-    SizeInBytes entry = SizeInBytes.valueOf(settings.maxMessageBytes() + 64L * KILOBYTE);
+    SizeInBytes entry =
+        SizeInBytes.valueOf(settings.get(Settings.MESSAGE_MAX_BYTES) + 64L * KILOBYTE);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
     RaftServerConfigKeys.Log.setWriteBufferSize(
-        properties, SizeInBytes.valueOf(settings.maxMessageBytes() + (long) MEGABYTE));
+        properties,
+        SizeInBytes.valueOf(settings.get(Settings.MESSAGE_MAX_BYTES) + (long) MEGABYTE));
     // The leader sleeps for this time before every append. With the default of 1 ms, that is most
     // of a commit's time.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(
@@ -176,22 +183,23 @@ final class RaftOptions {
     // A follower that is down must not prevent the purge of the log. It catches up from a snapshot.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(
-        properties, Math.max(1, Math.min(1024, settings.snapshotThreshold() / 2)));
+        properties, Math.max(1, Math.min(1024, settings.get(Settings.SNAPSHOT_THRESHOLD) / 2)));
     // Ratis keeps the entries of the open segment and of this many closed ones in memory, where
     // they
     // need twice their size, and purges whole segments only. A larger entry has a segment of its
     // own.
-    long segment = Math.min(4L * MEGABYTE, 2L * settings.maxMessageBytes());
+    long segment = Math.min(4L * MEGABYTE, 2L * settings.get(Settings.MESSAGE_MAX_BYTES));
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(segment));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     RaftServerConfigKeys.Log.setPreallocatedSize(
         properties, SizeInBytes.valueOf(Math.min(segment, MEGABYTE)));
   }
 
-  private static void snapshots(RaftProperties properties, MetadataSettings settings) {
+  private static void snapshots(RaftProperties properties, Config settings) {
     // Off by default: the log would grow without limit, and a restart would replay all of it.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, settings.snapshotThreshold());
+    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
+        properties, settings.get(Settings.SNAPSHOT_THRESHOLD));
     RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SnapshotStore.RETAINED);
     // The leader sends the file. With notifications instead, Ratis 3.3.0 can loop for ever
@@ -199,6 +207,7 @@ final class RaftOptions {
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     // A chunk must fit into a gRPC message. The default of 16 MB does not.
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
-        properties, SizeInBytes.valueOf(Math.min(4L * MEGABYTE, settings.maxMessageBytes())));
+        properties,
+        SizeInBytes.valueOf(Math.min(4L * MEGABYTE, settings.get(Settings.MESSAGE_MAX_BYTES))));
   }
 }

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,9 +164,9 @@ final class Reachability {
       return "the servers do not accept each other's certificates ("
           + deepest
           + "): configure both with the same "
-          + SecuritySettings.SECRET_FILE
+          + Settings.SECRET_FILE
           + ", or with certificates of an authority that both list in "
-          + SecuritySettings.TLS_AUTHORITY;
+          + Settings.TLS_AUTHORITY;
     }
     // The other lines of gRPC's message describe its channel pipeline.
     String first = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");

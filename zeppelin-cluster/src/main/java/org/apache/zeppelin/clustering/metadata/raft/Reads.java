@@ -8,8 +8,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.LeaderAnswer;
@@ -41,7 +43,7 @@ final class Reads {
    */
   private static final long GATHER_MILLIS = 200;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final RaftNode node;
   private final LeaderRouter router;
   private final PeerClient peers;
@@ -54,7 +56,7 @@ final class Reads {
   private final CommitIndexRequest nudge;
 
   Reads(
-      MetadataSettings settings,
+      Config settings,
       RaftNode node,
       CurrentMembers membership,
       LeaderRouter router,
@@ -69,7 +71,7 @@ final class Reads {
     this.clock = clock;
     confirmation =
         new LeaderConfirmation(
-            settings.serverId(),
+            settings.get(Settings.SERVER),
             node::leadingTerm,
             node::committed,
             membership::electorates,
@@ -96,7 +98,7 @@ final class Reads {
 
   /** Adds the timeout of a read. */
   <T> CompletableFuture<T> inTime(CompletableFuture<T> stage) {
-    return stage.copy().orTimeout(settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS);
+    return stage.copy().orTimeout(settings.get(Settings.REQUEST_TIMEOUT_MS), TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -142,7 +144,7 @@ final class Reads {
    * That is sufficient for heartbeats, because the sender's lease starts before the query.
    */
   LeaderQuery signed(LeaderQuery query) {
-    return query.setAsker(settings.serverId()).setAskersTerm(node.term());
+    return query.setAsker(settings.get(Settings.SERVER)).setAskersTerm(node.term());
   }
 
   private CompletableFuture<Long> readIndex() {
@@ -201,7 +203,7 @@ final class Reads {
             voter,
             RaftClientRequest.staleReadRequestType(0),
             new byte[0],
-            settings.attemptTimeoutMillis())
+            settings.get(Fixed.ATTEMPT_TIMEOUT_MS))
         .thenApply(answer -> Codec.decode(answer, new TermAnswer()).getTerm());
   }
 }

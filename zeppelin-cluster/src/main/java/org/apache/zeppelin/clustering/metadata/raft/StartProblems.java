@@ -7,17 +7,18 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.OverlappingFileLockException;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /** Determines why the Raft server of this JVM cannot start, and what to do. */
 final class StartProblems {
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final StorageDirectory home;
 
-  StartProblems(MetadataSettings settings, StorageDirectory home) {
+  StartProblems(Config settings, StorageDirectory home) {
     this.settings = settings;
     this.home = home;
   }
@@ -28,24 +29,24 @@ final class StartProblems {
    * @throws MetadataException if the port cannot be used
    */
   void checkPort() {
-    int port = Membership.port(settings.serverId());
+    int port = Membership.port(settings.get(Settings.SERVER));
     try (ServerSocket probe = new ServerSocket()) {
       // As gRPC does: connections that remain from an earlier run do not block the port.
       probe.setReuseAddress(true);
-      probe.bind(new InetSocketAddress(InetAddress.getByName(settings.bindAddress()), port));
+      probe.bind(new InetSocketAddress(InetAddress.getByName(settings.get(Settings.BIND)), port));
     } catch (IOException e) {
       throw portTaken(settings, e);
     }
   }
 
-  static MetadataException portTaken(MetadataSettings settings, Throwable cause) {
+  static MetadataException portTaken(Config settings, Throwable cause) {
     return new MetadataException(
         "zeppelin.cluster.addr names "
-            + settings.serverId()
+            + settings.get(Settings.SERVER)
             + " for this server, but the server cannot listen on port "
-            + Membership.port(settings.serverId())
+            + Membership.port(settings.get(Settings.SERVER))
             + " of "
-            + settings.bindAddress()
+            + settings.get(Settings.BIND)
             + " ("
             + cause.getMessage()
             + "): stop the process that uses the port, or set another port on every server.",
@@ -66,7 +67,7 @@ final class StartProblems {
           || String.valueOf(t.getMessage()).contains("in_use.lock")) {
         return new MetadataException(
             "The metadata directory "
-                + settings.storageDir()
+                + settings.get(Settings.DIR)
                 + " is used by another running server: stop that server, or set another"
                 + " zeppelin.cluster.dir.",
             failure);
@@ -74,12 +75,12 @@ final class StartProblems {
       deepest = t;
     }
     String file =
-        LogInspection.damagedFile(home.logDir(), 2L * settings.maxMessageBytes())
+        LogInspection.damagedFile(home.logDir(), 2L * settings.get(Settings.MESSAGE_MAX_BYTES))
             .map(path -> "file " + path + " is damaged: ")
             .orElse("");
     return new MetadataException(
         "This server cannot start with the metadata in "
-            + settings.storageDir()
+            + settings.get(Settings.DIR)
             + ": "
             + file
             + deepest.getMessage()

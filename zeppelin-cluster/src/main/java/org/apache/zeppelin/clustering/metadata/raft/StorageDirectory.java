@@ -15,11 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 
 /**
  * Checks whether a server can start from its storage directory without losing metadata.
@@ -56,12 +57,14 @@ final class StorageDirectory {
    */
   private volatile String flushedVote = "";
 
-  StorageDirectory(MetadataSettings settings, RaftGroupId groupId, DurableFiles disk) {
+  StorageDirectory(Config settings, RaftGroupId groupId, DurableFiles disk) {
     this.disk = disk;
-    home = settings.storageDir().toAbsolutePath().normalize();
+    home = settings.get(Settings.DIR).toAbsolutePath().normalize();
     group = raftDir().resolve(groupId.getUuid().toString());
-    identity = List.of("cluster=" + settings.clusterName(), "server=" + settings.serverId());
-    understood = settings.format();
+    identity =
+        List.of(
+            "cluster=" + settings.get(Settings.NAME), "server=" + settings.get(Settings.SERVER));
+    understood = settings.get(Format.ACCEPTED);
   }
 
   /** The format in the file {@code member}; empty if there is no such file. */

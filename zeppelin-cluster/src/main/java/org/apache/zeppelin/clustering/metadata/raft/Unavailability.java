@@ -3,21 +3,22 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 
 /** Determines why this server gets no answers from the cluster, as far as it is known. */
 final class Unavailability {
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final CurrentMembers membership;
   private final MembershipMonitor monitor;
   private final Reachability reachability;
   private final PeerStatusClient statusClient;
 
   Unavailability(
-      MetadataSettings settings,
+      Config settings,
       CurrentMembers membership,
       MembershipMonitor monitor,
       Reachability reachability,
@@ -62,7 +63,7 @@ final class Unavailability {
     } else {
       message =
           "no leader answered within "
-              + settings.requestTimeoutMillis()
+              + settings.get(Settings.REQUEST_TIMEOUT_MS)
               + " ms; last error: "
               + last;
     }

@@ -12,8 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
@@ -44,7 +46,7 @@ final class Writes {
    */
   private static final long WAIT_MILLIS = 100;
 
-  private final MetadataSettings settings;
+  private final Config settings;
   private final LeaderRouter router;
   private final ScheduledExecutorService clock;
   private final RequestIds requestIds = new RequestIds(UUID.randomUUID().toString());
@@ -52,18 +54,14 @@ final class Writes {
   private boolean timer;
   private boolean closed;
 
-  Writes(MetadataSettings settings, LeaderRouter router, ScheduledExecutorService clock) {
+  Writes(Config settings, LeaderRouter router, ScheduledExecutorService clock) {
     this(settings, router, clock, UNDER_WAY);
   }
 
   /**
    * @param underWay messages in flight before further writes wait
    */
-  Writes(
-      MetadataSettings settings,
-      LeaderRouter router,
-      ScheduledExecutorService clock,
-      int underWay) {
+  Writes(Config settings, LeaderRouter router, ScheduledExecutorService clock, int underWay) {
     this.outbox = new WriteBatcher(underWay, RequestGroup.MAX_REQUESTS, MESSAGE_BYTES);
     this.settings = settings;
     this.router = router;
@@ -112,9 +110,9 @@ final class Writes {
       throw new IllegalArgumentException(fault.get());
     }
     int bytes = Codec.encode(request).length;
-    if (bytes > settings.maxMessageBytes()) {
+    if (bytes > settings.get(Settings.MESSAGE_MAX_BYTES)) {
       throw new IllegalArgumentException(
-          bytes + " bytes exceed the limit of " + settings.maxMessageBytes());
+          bytes + " bytes exceed the limit of " + settings.get(Settings.MESSAGE_MAX_BYTES));
     }
     return bytes;
   }
@@ -126,7 +124,7 @@ final class Writes {
   private CompletableFuture<List<Result>> send(List<Request> requests) {
     return router.send(
         RaftClientRequest.writeRequestType(),
-        Codec.encode(new Requests(requests).setFormat(settings.format())),
+        Codec.encode(new Requests(requests).setFormat(settings.get(Format.ACCEPTED))),
         reply -> results(reply, requests.size()));
   }
 

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.RequestIds;
@@ -61,18 +62,18 @@ public final class RetryQueue implements AutoCloseable {
   private String lastError;
   private boolean closed;
 
-  public RetryQueue(MetadataSettings settings, Committer committer) {
+  public RetryQueue(Config settings, Committer committer) {
     this(settings, committer, DaemonThreads.scheduler("metadata-retry"));
   }
 
   /**
    * @param thread used only by this queue, which shuts it down
    */
-  RetryQueue(MetadataSettings settings, Committer committer, ScheduledExecutorService thread) {
+  RetryQueue(Config settings, Committer committer, ScheduledExecutorService thread) {
     this.committer = committer;
     this.thread = thread;
-    maxEntries = settings.retryQueueMaxEntries();
-    maxBytes = settings.retryQueueMaxBytes();
+    maxEntries = settings.get(Settings.RETRY_MAX_ENTRIES);
+    maxBytes = settings.get(Settings.RETRY_MAX_BYTES);
   }
 
   /**

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -34,11 +36,11 @@ public final class BackupSaves {
   private final String release;
 
   public BackupSaves(
-      Metadata metadata, Peers peers, NoteSaver saver, NoteSettings settings, String release) {
+      Metadata metadata, Peers peers, NoteSaver saver, Config settings, String release) {
     this.metadata = metadata;
     this.peers = peers;
     this.saver = saver;
-    this.waitMillis = settings.handlingMillis;
+    this.waitMillis = settings.get(Fixed.HANDLING_MS);
     this.release = release;
   }
 

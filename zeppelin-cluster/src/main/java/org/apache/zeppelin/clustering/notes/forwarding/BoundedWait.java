@@ -6,6 +6,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /**
  * Limits how many calls from other servers wait for their work to complete. Each waiting call
@@ -41,5 +44,14 @@ final class BoundedWait {
         places.release();
       }
     }
+  }
+
+  /**
+   * The limit for one kind of call: messages of browsers, or REST calls. Each may occupy an eighth
+   * of the connections. One server uses at most half of them, so half of its own stay free.
+   */
+  static BoundedWait of(Config settings) {
+    return new BoundedWait(
+        Math.max(1, settings.get(Settings.RPC_THREADS_MAX) / 8), settings.get(Fixed.HANDLING_MS));
   }
 }

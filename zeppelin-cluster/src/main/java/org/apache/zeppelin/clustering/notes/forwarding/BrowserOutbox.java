@@ -6,6 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserTexts;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -51,7 +53,7 @@ final class BrowserOutbox {
       Peers peers,
       BooleanSupplier present,
       Executor executor,
-      NoteSettings settings,
+      Config settings,
       UnaryOperator<String> errors) {
     this.target = target;
     this.self = self;
@@ -59,9 +61,10 @@ final class BrowserOutbox {
     this.peers = peers;
     this.present = present;
     this.executor = executor;
-    this.callMillis = settings.callMillis;
+    this.callMillis = settings.get(Fixed.NOTE_CALL_MS);
     this.queue =
-        new TextQueue(settings.maxWaiting, MAX_BATCH_CHARS, MAX_LARGE, new OutputBacklog());
+        new TextQueue(
+            settings.get(Fixed.WAITING_TEXTS_MAX), MAX_BATCH_CHARS, MAX_LARGE, new OutputBacklog());
     this.errors = errors;
   }
 

@@ -10,6 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -74,7 +77,7 @@ public final class OpenNotes implements AutoCloseable {
   private final RestCalls restCalls;
   private final NoteRpc rpc;
   private final PeriodicCleanup cleanup;
-  private final NoteSettings settings;
+  private final Config settings;
   private final ExecutorService executor;
   private final ScheduledExecutorService timer;
   private final AtomicBoolean checksGone = new AtomicBoolean();
@@ -97,7 +100,7 @@ public final class OpenNotes implements AutoCloseable {
       RemoteBrowser.Factory browserFactory,
       Function<RestCall, RestAnswer> restHandler,
       RetryingWriter retryingWriter,
-      NoteSettings settings,
+      Config settings,
       String release,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
@@ -107,7 +110,7 @@ public final class OpenNotes implements AutoCloseable {
     this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
     NoteClaims claims = new NoteClaims(servers::session);
     this.writer =
-        new NoteWriter(claims, fence, servers::giveUp, settings.handlingMillis, nanoTicker);
+        new NoteWriter(claims, fence, servers::giveUp, settings.get(Fixed.HANDLING_MS), nanoTicker);
     this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
     this.claimer =
         new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
@@ -118,13 +121,14 @@ public final class OpenNotes implements AutoCloseable {
             notes,
             claims,
             claimer,
-            new NoteTakers(metadata, servers.id(), peers, settings.callMillis),
+            new NoteTakers(metadata, servers.id(), peers, settings.get(Fixed.NOTE_CALL_MS)),
             () -> leaving || servers.drain().isPresent());
     this.uses = new NoteUses(nanoTicker);
     this.unowned = new UnownedNotes(metadata, notes, claims);
-    this.moves = new NoteMoves(owners, releaser, uses, notes, settings.handlingMillis, nanoTicker);
+    this.moves =
+        new NoteMoves(owners, releaser, uses, notes, settings.get(Fixed.HANDLING_MS), nanoTicker);
     VisitEndNotifier visitEnds =
-        new VisitEndNotifier(servers, peers, executor, settings.callMillis);
+        new VisitEndNotifier(servers, peers, executor, settings.get(Fixed.NOTE_CALL_MS));
     Views views = new Views(visitEnds::ended);
     OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
     this.reopener =
@@ -170,7 +174,7 @@ public final class OpenNotes implements AutoCloseable {
             release,
             this::requestEnded);
     this.restCalls =
-        new RestCalls(servers.id(), restHandler, executor, settings.newWait(), nanoTicker);
+        new RestCalls(servers.id(), restHandler, executor, BoundedWait.of(settings), nanoTicker);
     this.rpc = new NoteRpc(servers.id(), new BrowserInbox(views, visitEnds::repeat));
     this.cleanup =
         new PeriodicCleanup(
@@ -179,7 +183,8 @@ public final class OpenNotes implements AutoCloseable {
             moves,
             remoteBrowsers,
             restCalls,
-            new IdleNotes(settings.idleMillis, settings.idleMaxBytes),
+            new IdleNotes(
+                settings.get(Settings.NOTE_IDLE_MS), settings.get(Settings.NOTE_IDLE_MAX_BYTES)),
             nanoTicker);
   }
 
@@ -203,7 +208,7 @@ public final class OpenNotes implements AutoCloseable {
     owners.start();
     watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);
-    cleanup.start(timer, executor, Math.max(1, settings.idleMillis / IDLE_CHECKS));
+    cleanup.start(timer, executor, Math.max(1, settings.get(Settings.NOTE_IDLE_MS) / IDLE_CHECKS));
   }
 
   /**
@@ -263,7 +268,7 @@ public final class OpenNotes implements AutoCloseable {
   public void leave() {
     leaving = true;
     pageMoves.leave();
-    moves.leave(settings.handlingMillis, LEAVE_MILLIS);
+    moves.leave(settings.get(Fixed.HANDLING_MS), LEAVE_MILLIS);
   }
 
   /**
@@ -273,7 +278,7 @@ public final class OpenNotes implements AutoCloseable {
    * @throws IOException if the action failed or did not run, with a message for the user
    */
   public void whileAlone(String noteId, OwnerAction action) throws IOException {
-    whileAlone(noteId, settings.handlingMillis, action);
+    whileAlone(noteId, settings.get(Fixed.HANDLING_MS), action);
   }
 
   /** As above, with another limit for the wait for other requests. */

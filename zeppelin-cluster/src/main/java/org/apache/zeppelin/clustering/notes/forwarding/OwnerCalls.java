@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteUses;
@@ -32,16 +34,12 @@ final class OwnerCalls {
   private final NoteOwners owners;
   private final NoteUses uses;
   private final Peers peers;
-  private final NoteSettings settings;
+  private final Config settings;
   private final LongSupplier nanoTicker;
   private final OperationMetrics metrics;
 
   OwnerCalls(
-      NoteOwners owners,
-      NoteUses uses,
-      Peers peers,
-      NoteSettings settings,
-      LongSupplier nanoTicker) {
+      NoteOwners owners, NoteUses uses, Peers peers, Config settings, LongSupplier nanoTicker) {
     this.owners = owners;
     this.uses = uses;
     this.peers = peers;
@@ -102,7 +100,7 @@ final class OwnerCalls {
 
   private <R> Optional<Answer<R>> callUntil(
       long begin, String noteId, boolean repeatable, Call<R> call) throws IOException {
-    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.forwardMillis);
+    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.get(Fixed.USER_WAIT_MS));
     boolean certain = false;
     while (true) {
       if (!uses.enterAsThread(noteId)) {
@@ -121,7 +119,7 @@ final class OwnerCalls {
                 server,
                 peers.call(
                     server,
-                    Math.max(minMillis(), Math.min(left, settings.callMillis)),
+                    Math.max(minMillis(), Math.min(left, settings.get(Fixed.NOTE_CALL_MS))),
                     client -> call.call(server, client))));
       } catch (RefusedException e) {
         throw new IOException(e.getMessage(), e);
@@ -150,7 +148,7 @@ final class OwnerCalls {
    * lost that is being handled.
    */
   private long minMillis() {
-    return settings.handlingMillis + MARGIN_MILLIS;
+    return settings.get(Fixed.HANDLING_MS) + MARGIN_MILLIS;
   }
 
   /** Finds the owner, and ends the use of the note unless this server owns it. */

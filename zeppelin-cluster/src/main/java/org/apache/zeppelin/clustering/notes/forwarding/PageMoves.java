@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
@@ -43,7 +45,7 @@ final class PageMoves {
   private final NoteUses uses;
   private final Reopener reopener;
   private final RemoteBrowsers remoteBrowsers;
-  private final NoteSettings settings;
+  private final Config settings;
   private final String release;
   private final LongSupplier nanoTicker;
   private final SolePages sole = new SolePages();
@@ -58,7 +60,7 @@ final class PageMoves {
       NoteUses uses,
       Reopener reopener,
       RemoteBrowsers remoteBrowsers,
-      NoteSettings settings,
+      Config settings,
       String release,
       LongSupplier nanoTicker) {
     this.servers = servers;
@@ -127,7 +129,7 @@ final class PageMoves {
     RestCall call = new RestCall(noteId, "anonymous", "POST", PATH, body(page), release);
     try {
       RestAnswer answer =
-          peers.call(visit.server(), settings.callMillis, client -> client.rest(call));
+          peers.call(visit.server(), settings.get(Fixed.NOTE_CALL_MS), client -> client.rest(call));
       if (answer.getStatus() == RELEASED
           && !take(noteId, browser, visit, new String(answer.getBody(), UTF_8))) {
         reopener.missed(noteId, browser, visit.view());
@@ -169,7 +171,7 @@ final class PageMoves {
       BrowserRef page = new BrowserRef(parts[1], parts[2], Long.parseLong(parts[0]));
       NoteMoves.Condition invisible =
           () -> {
-            if (nowMillis() - begin > settings.handlingMillis) {
+            if (nowMillis() - begin > settings.get(Fixed.HANDLING_MS)) {
               // The caller could stop waiting before the release is committed.
               sole.tooSlow(noteId);
             }

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -29,7 +30,7 @@ final class RemoteBrowsers implements MetadataListener {
   private final Peers peers;
   private final RemoteBrowser.Factory factory;
   private final ExecutorService executor;
-  private final NoteSettings settings;
+  private final Config settings;
   private final BoundedWait wait;
   private final Map<BrowserRef, Seat> seats = new ConcurrentHashMap<>();
   private final Map<String, BrowserOutbox> outboxes = new ConcurrentHashMap<>();
@@ -40,14 +41,14 @@ final class RemoteBrowsers implements MetadataListener {
       Peers peers,
       RemoteBrowser.Factory factory,
       ExecutorService executor,
-      NoteSettings settings) {
+      Config settings) {
     this.self = self;
     this.metadata = metadata;
     this.peers = peers;
     this.factory = factory;
     this.executor = executor;
     this.settings = settings;
-    this.wait = settings.newWait();
+    this.wait = BoundedWait.of(settings);
   }
 
   /**

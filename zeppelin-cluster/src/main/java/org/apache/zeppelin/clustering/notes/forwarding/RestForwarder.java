@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -24,10 +26,10 @@ final class RestForwarder {
 
   private final OwnerCalls owners;
   private final Peers peers;
-  private final NoteSettings settings;
+  private final Config settings;
   private final String release;
 
-  RestForwarder(OwnerCalls owners, Peers peers, NoteSettings settings, String release) {
+  RestForwarder(OwnerCalls owners, Peers peers, Config settings, String release) {
     this.owners = owners;
     this.peers = peers;
     this.settings = settings;
@@ -69,7 +71,8 @@ final class RestForwarder {
   private RestAnswer ask(String owner, String id) throws IOException {
     for (int failures = 1; ; failures++) {
       try {
-        return peers.callIdempotent(owner, settings.callMillis, client -> client.restAnswer(id));
+        return peers.callIdempotent(
+            owner, settings.get(Fixed.NOTE_CALL_MS), client -> client.restAnswer(id));
       } catch (RpcUnreachableException e) {
         if (!peers.isListed(owner) || failures == MAX_FAILURES) {
           throw lost(owner, e);

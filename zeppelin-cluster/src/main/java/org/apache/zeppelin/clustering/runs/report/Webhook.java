@@ -6,14 +6,19 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -21,6 +26,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Setting;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -35,9 +44,14 @@ import org.slf4j.LoggerFactory;
 public final class Webhook implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Webhook.class);
+  private static final int LAST_PORT = 65_535;
   private static final Gson GSON = new Gson();
 
-  private final WebhookSettings settings;
+  private final Config settings;
+
+  /** Can hold a secret: it belongs in no log line and no message. */
+  private final URI url;
+
   private final String cluster;
   private final Function<String, Optional<String>> paths;
   private final HttpClient http;
@@ -46,26 +60,68 @@ public final class Webhook implements AutoCloseable {
   private final AtomicLong failures = new AtomicLong();
 
   /**
-   * @param cluster the name of the cluster
+   * @param url from {@link #readUrl}
    * @param paths returns the path of a note
    */
-  public Webhook(
-      WebhookSettings settings, String cluster, Function<String, Optional<String>> paths) {
+  public Webhook(Config settings, URI url, Function<String, Optional<String>> paths) {
     this.settings = settings;
-    this.cluster = cluster;
+    this.url = url;
+    this.cluster = settings.get(Settings.NAME);
     this.paths = paths;
-    this.room = new Semaphore(settings.maxQueued);
+    this.room = new Semaphore(settings.get(Settings.RUNS_WEBHOOK_QUEUE_MAX));
     this.http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofMillis(settings.timeoutMillis))
+            .connectTimeout(Duration.ofMillis(settings.get(Settings.RUNS_WEBHOOK_TIMEOUT_MS)))
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
   }
 
+  /**
+   * Reads the URL, which is in a file because Zeppelin shows its settings to users.
+   *
+   * @throws InvalidSettingException if the file is unusable; the message does not have the URL
+   */
+  public static URI readUrl(Path file) {
+    Setting<?> setting = Settings.RUNS_WEBHOOK_URL_FILE;
+    InvalidSettingException noUrl =
+        new InvalidSettingException(
+            setting,
+            file.toString(),
+            "the file has no valid URL",
+            "write one line such as https://host/path");
+    try {
+      URI url = new URI(Files.readString(file).strip());
+      if (url.getHost() == null
+          || url.getPort() > LAST_PORT
+          || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
+        throw noUrl;
+      }
+      return url;
+    } catch (IOException e) {
+      throw new InvalidSettingException(
+          setting,
+          file.toString(),
+          "the file cannot be read",
+          "create it, and let Zeppelin's user read it");
+    } catch (URISyntaxException e) {
+      throw noUrl;
+    }
+  }
+
+  /** Returns whether the webhook reports this run. */
+  public static boolean selects(Config settings, Run run) {
+    Set<String> triggers = settings.get(Settings.RUNS_WEBHOOK_TRIGGERS);
+    // Such a run is overdue only if it holds up a schedule.
+    boolean blocks = run.outcome() == Run.Outcome.OVERDUE && !run.isUnattended();
+    return settings.get(Settings.RUNS_WEBHOOK_OUTCOMES).contains(RunJson.word(run.outcome()))
+        && (triggers.contains(RunJson.word(run.trigger()))
+            || (blocks && triggers.contains(RunJson.word(Run.Trigger.SCHEDULE))));
+  }
+
   /** Queues a run if the settings select it. Neither blocks nor throws. */
   public void report(Run run) {
-    if (!settings.selects(run)) {
+    if (!selects(settings, run)) {
       return;
     }
     if (room.tryAcquire()) {
@@ -108,8 +164,11 @@ public final class Webhook implements AutoCloseable {
       Thread.currentThread().interrupt();
       return;
     }
-    if (passing && attempt < settings.maxAttempts) {
-      schedule(run, attempt + 1, (long) Math.scalb((double) settings.retryMillis, attempt - 1));
+    if (passing && attempt < settings.get(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX)) {
+      schedule(
+          run,
+          attempt + 1,
+          (long) Math.scalb((double) settings.get(Settings.RUNS_WEBHOOK_RETRY_MS), attempt - 1));
     } else {
       giveUp(run, problem + " in attempt " + attempt);
     }
@@ -126,12 +185,12 @@ public final class Webhook implements AutoCloseable {
     path.ifPresent(known -> json.addProperty("path", known));
     json.addProperty("text", text(run, path.orElse(run.noteId())));
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(settings.url)
-            .timeout(Duration.ofMillis(settings.timeoutMillis))
+        HttpRequest.newBuilder(url)
+            .timeout(Duration.ofMillis(settings.get(Settings.RUNS_WEBHOOK_TIMEOUT_MS)))
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(GSON.toJson(json)));
-    if (settings.url.getUserInfo() != null) {
-      byte[] login = settings.url.getUserInfo().getBytes(StandardCharsets.UTF_8);
+    if (url.getUserInfo() != null) {
+      byte[] login = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
       request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
     }
     // The timeout ends with the headers, so the body is not read: it could be endless.
@@ -186,7 +245,7 @@ public final class Webhook implements AutoCloseable {
     sender.shutdown();
     DaemonThreads.await(sender);
     sender.shutdownNow();
-    int left = settings.maxQueued - room.availablePermits();
+    int left = settings.get(Settings.RUNS_WEBHOOK_QUEUE_MAX) - room.availablePermits();
     if (left > 0) {
       LOGGER.warn("Webhook not delivered runs={} reason=this server stops", left);
     }

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +22,9 @@ public final class BackupSchedule {
   private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
   private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-  private final Settings settings;
+  private final Path directory;
+  private final long intervalMillis;
+  private final int kept;
   private final Supplier<Optional<String>> folder;
   private final LongSupplier wallMillis;
   private long dueMillis;
@@ -29,22 +33,6 @@ public final class BackupSchedule {
   private long goodMillis;
 
   private String failure = "";
-
-  /** Where and how often. Immutable. */
-  public static final class Settings {
-    private final Path directory;
-    private final long intervalMillis;
-    private final int kept;
-
-    /**
-     * @param kept number of backups, at least 2
-     */
-    public Settings(Path directory, long intervalMillis, int kept) {
-      this.directory = directory;
-      this.intervalMillis = intervalMillis;
-      this.kept = kept;
-    }
-  }
 
   /** Writes one backup. */
   @FunctionalInterface
@@ -58,8 +46,10 @@ public final class BackupSchedule {
    * @param folder a name for this server and cluster; empty until a backup is possible
    */
   public BackupSchedule(
-      Settings settings, Supplier<Optional<String>> folder, LongSupplier wallMillis) {
-    this.settings = settings;
+      Config settings, Supplier<Optional<String>> folder, LongSupplier wallMillis) {
+    this.directory = settings.get(Settings.BACKUP_DIR).orElseThrow();
+    this.intervalMillis = settings.get(Settings.BACKUP_INTERVAL_MS);
+    this.kept = settings.get(Settings.BACKUP_KEPT);
     this.folder = folder;
     this.wallMillis = wallMillis;
   }
@@ -67,23 +57,23 @@ public final class BackupSchedule {
   /** Writes a backup if one is due. */
   public void run(Writer writer) {
     long nowMillis = wallMillis.getAsLong();
-    Optional<Path> backups = folder.get().map(settings.directory::resolve);
+    Optional<Path> backups = folder.get().map(directory::resolve);
     // The clock can be set back.
     if (backups.isEmpty() || isWithin(dueMillis - nowMillis)) {
       return;
     }
     try {
       Path oldest = readBackups(backups.get());
-      if (goodMillis == 0 || !isWithin(goodMillis + settings.intervalMillis - nowMillis)) {
+      if (goodMillis == 0 || !isWithin(goodMillis + intervalMillis - nowMillis)) {
         List<String> lacks = writer.write(oldest);
         goodMillis = BackupManifest.read(oldest).map(read -> read.finishedMillis).orElse(nowMillis);
         failure = sentence(lacks);
         LOG.info("Scheduled backup written directory={} lacks={}", oldest, lacks);
       }
-      dueMillis = goodMillis + settings.intervalMillis;
+      dueMillis = goodMillis + intervalMillis;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = String.valueOf(e.getMessage());
-      dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, settings.intervalMillis);
+      dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, intervalMillis);
       LOG.warn("Scheduled backup failed, retrying directory={} reason={}", backups.get(), failure);
     }
   }
@@ -98,7 +88,7 @@ public final class BackupSchedule {
   }
 
   private boolean isWithin(long leftMillis) {
-    return leftMillis > 0 && leftMillis <= settings.intervalMillis;
+    return leftMillis > 0 && leftMillis <= intervalMillis;
   }
 
   /** Finds the time of the last good backup. Returns the directory for the next one. */
@@ -107,7 +97,7 @@ public final class BackupSchedule {
     long oldestMillis = Long.MAX_VALUE;
     long newestMillis = 0;
     List<String> lacks = List.of();
-    for (int number = 1; number <= settings.kept; number++) {
+    for (int number = 1; number <= kept; number++) {
       Path directory = backups.resolve(String.valueOf(number));
       Optional<BackupManifest> manifest = BackupManifest.read(directory);
       long millis = manifest.map(read -> read.finishedMillis).orElse(0L);
@@ -130,6 +120,6 @@ public final class BackupSchedule {
 
   /** The state after the last {@link #run}, or during its backup. */
   public BackupReport report(String server) {
-    return new BackupReport(server, goodMillis, settings.intervalMillis, failure);
+    return new BackupReport(server, goodMillis, intervalMillis, failure);
   }
 }

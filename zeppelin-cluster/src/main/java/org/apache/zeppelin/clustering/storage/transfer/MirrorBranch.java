@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.words.Words;
@@ -77,7 +79,7 @@ public final class MirrorBranch {
   /** JGit keeps several smaller files in memory at once, to compute their differences. */
   private static final int BIG_FILE_BYTES = 4 << 20;
 
-  private final MirrorSettings settings;
+  private final Config settings;
   private final Path directory;
   private final LongSupplier freeBytes;
   private final String branch;
@@ -118,12 +120,14 @@ public final class MirrorBranch {
    * @param directory for a clone, which the first round replaces
    * @param freeBytes the disk space that is left for saves
    */
-  public MirrorBranch(MirrorSettings settings, Path directory, LongSupplier freeBytes) {
+  public MirrorBranch(Config settings, Path directory, LongSupplier freeBytes) {
     this.settings = settings;
     this.directory = directory;
     this.freeBytes = freeBytes;
-    this.branch = Constants.R_HEADS + settings.branch;
-    this.ssh = new OpenSsh("ssh", settings.sshConfig, directory.resolve("ssh-errors"));
+    this.branch = Constants.R_HEADS + settings.get(Settings.MIRROR_BRANCH);
+    this.ssh =
+        new OpenSsh(
+            "ssh", settings.get(Settings.MIRROR_SSH_CONFIG_FILE), directory.resolve("ssh-errors"));
   }
 
   /** Begins a round. Returns true if the branch has changed since the last one, or is absent. */
@@ -381,7 +385,7 @@ public final class MirrorBranch {
               return present != null && present.getObjectId().equals(file.getValue());
             });
     if (!changes.isEmpty()) {
-      commit(changes, message + "\n", new PersonIdent(NOBODY, settings.email));
+      commit(changes, message + "\n", new PersonIdent(NOBODY, settings.get(Settings.MIRROR_EMAIL)));
     }
   }
 
@@ -396,7 +400,7 @@ public final class MirrorBranch {
         Words.printableLines(name.getMessage()).strip() + "\n\n" + trailer + "\n",
         new PersonIdent(
             user.isEmpty() ? NOBODY : user,
-            user.contains("@") ? user : settings.email,
+            user.contains("@") ? user : settings.get(Settings.MIRROR_EMAIL),
             Math.max(0, name.getTimeMillis()),
             0));
     unpushed.add(trailer);
@@ -414,7 +418,7 @@ public final class MirrorBranch {
       commit.setTreeId(index.writeTree(objects));
       commit.setParentIds(head == null ? List.<ObjectId>of() : List.of(head));
       commit.setAuthor(author);
-      commit.setCommitter(new PersonIdent(NOBODY, settings.email));
+      commit.setCommitter(new PersonIdent(NOBODY, settings.get(Settings.MIRROR_EMAIL)));
       commit.setMessage(message);
       head = objects.insert(commit);
       objects.flush();
@@ -426,7 +430,7 @@ public final class MirrorBranch {
   void skip(String noteId, String revisionId) throws IOException {
     String trailer = trailer(noteId, revisionId);
     String message = "Skip a revision that the remote has refused\n\n" + trailer + "\n";
-    commit(Map.of(), message, new PersonIdent(NOBODY, settings.email));
+    commit(Map.of(), message, new PersonIdent(NOBODY, settings.get(Settings.MIRROR_EMAIL)));
     unpushed.add(trailer);
   }
 
@@ -477,18 +481,22 @@ public final class MirrorBranch {
   private Transport open() throws IOException {
     try {
       // Each time, so that a new token needs no restart.
-      if (settings.passwordFile.isPresent()) {
-        password = Files.readString(settings.passwordFile.get()).strip();
+      if (settings.get(Settings.MIRROR_PASSWORD_FILE).isPresent()) {
+        password = Files.readString(settings.get(Settings.MIRROR_PASSWORD_FILE).get()).strip();
       }
     } catch (IOException e) {
       throw new IOException("The file with the password cannot be read: " + e, e);
     }
     try {
-      Transport transport = Transport.open(repository, new URIish(settings.url));
+      Transport transport =
+          Transport.open(repository, new URIish(settings.get(Settings.MIRROR_URL)));
       transport.setTimeout(
-          (int) Math.min(Short.MAX_VALUE, TimeUnit.MILLISECONDS.toSeconds(settings.timeoutMillis)));
+          (int)
+              Math.min(
+                  Short.MAX_VALUE,
+                  TimeUnit.MILLISECONDS.toSeconds(settings.get(Settings.MIRROR_TIMEOUT_MS))));
       transport.setCredentialsProvider(
-          new UsernamePasswordCredentialsProvider(settings.user, password));
+          new UsernamePasswordCredentialsProvider(settings.get(Settings.MIRROR_USER), password));
       if (transport instanceof TransportGitSsh) {
         ((TransportGitSsh) transport).setSshSessionFactory(ssh);
       }

@@ -5,23 +5,20 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.Machine;
-import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Membership;
 
 /** The checked list of servers in {@code zeppelin.cluster.addr}, and this server's entry in it. */
 final class ClusterAddress {
-
-  static final String ADDR = "zeppelin.cluster.addr";
-  static final String SERVER = "zeppelin.cluster.server";
-
-  private static final int MAX_PORT = 65_535;
 
   private final List<String> servers;
   private final String self;
@@ -59,19 +56,20 @@ final class ClusterAddress {
    *
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
-  static ClusterAddress read(SettingReader reader) {
-    String addr = reader.text(ADDR, "");
-    String server = reader.text(SERVER, "");
-    boolean mayJoin =
-        Membership.isServer(server) && !reader.text(MembersFile.SETTING, "").isEmpty();
-    if (!mayJoin || Stream.of(addr.split(",")).map(String::trim).anyMatch(server::equals)) {
-      return parse(addr, server, ClusterAddress::resolves, ClusterAddress::isHere);
+  static ClusterAddress read(Config.Source source, Path home) {
+    List<String> servers = source.get(Settings.ADDR, home);
+    String server = source.get(Settings.SERVER, home);
+    boolean mayJoin = !server.isEmpty() && source.get(Settings.MEMBERS_FILE, home).isPresent();
+    if (!mayJoin || servers.contains(server)) {
+      return of(servers, server, ClusterAddress::resolves, ClusterAddress::isHere);
     }
     // Not a first member: the leader adds this server when the file lists it.
-    ClusterAddress all =
-        parse(addr + "," + server, server, ClusterAddress::resolves, ClusterAddress::isHere);
+    List<String> all = new ArrayList<>(servers);
+    all.add(server);
     return new ClusterAddress(
-        all.servers.subList(0, all.servers.size() - 1), server, all.unresolved);
+        servers,
+        server,
+        of(all, server, ClusterAddress::resolves, ClusterAddress::isHere).unresolved);
   }
 
   private static boolean resolves(String host) {
@@ -88,28 +86,21 @@ final class ClusterAddress {
   }
 
   /**
-   * @param addr value of zeppelin.cluster.addr
+   * @param servers value of zeppelin.cluster.addr
    * @param server value of zeppelin.cluster.server; empty to find this server by its addresses
    * @param resolves returns whether a host name has an address
    * @param here returns whether a host name belongs to this machine
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
-  static ClusterAddress parse(
-      String addr, String server, Predicate<String> resolves, Predicate<String> here) {
-    List<String> servers = new ArrayList<>();
-    for (String part : addr.split(",", -1)) {
-      String entry = part.trim();
-      check(addr, entry, servers);
-      servers.add(entry);
-    }
+  static ClusterAddress of(
+      List<String> servers, String server, Predicate<String> resolves, Predicate<String> here) {
     List<String> unresolved =
         servers.stream()
             .map(Membership::host)
             .distinct()
             .filter(resolves.negate())
             .collect(Collectors.toList());
-    return new ClusterAddress(
-        servers, self(addr, servers, server.trim(), here, unresolved), unresolved);
+    return new ClusterAddress(servers, self(servers, server, here, unresolved), unresolved);
   }
 
   /**
@@ -121,7 +112,7 @@ final class ClusterAddress {
   String bind(String given) {
     if (given.isEmpty() && unresolved.contains(Membership.host(self))) {
       throw new InvalidSettingException(
-          SERVER,
+          Settings.SERVER,
           self,
           "the name '"
               + Membership.host(self)
@@ -147,58 +138,15 @@ final class ClusterAddress {
         bind(given), !given.isEmpty(), Machine.loopbackLine(Membership.host(self)), others, tls);
   }
 
-  private static void check(String addr, String entry, List<String> before) {
-    if (entry.isEmpty()) {
-      throw new InvalidSettingException(
-          ADDR,
-          addr,
-          "it has an empty entry",
-          "write host:port,host:port,... without extra commas");
-    }
-    int colon = entry.lastIndexOf(':');
-    if (colon <= 0) {
-      throw new InvalidSettingException(
-          ADDR,
-          addr,
-          "'" + entry + "' has no port",
-          "write it as host:port, for example " + entry + ":6000");
-    }
-    String port = entry.substring(colon + 1);
-    if (!port.matches("[0-9]{1,5}")
-        || Integer.parseInt(port) < 1
-        || Integer.parseInt(port) > MAX_PORT) {
-      throw new InvalidSettingException(
-          ADDR,
-          addr,
-          "'" + port + "' in '" + entry + "' is not a port",
-          "write a number from 1 to 65535");
-    }
-    if (!Membership.isServer(entry)) {
-      throw new InvalidSettingException(
-          ADDR,
-          addr,
-          "'" + entry.substring(0, colon) + "' is not a host name that TLS accepts",
-          "use a name of letters, digits, hyphens and dots, an IPv4 address, or an IPv6 address in"
-              + " brackets");
-    }
-    if (before.contains(entry)) {
-      throw new InvalidSettingException(
-          ADDR, addr, "'" + entry + "' is listed twice", "list each server once");
-    }
-  }
-
   private static String self(
-      String addr,
-      List<String> servers,
-      String server,
-      Predicate<String> here,
-      List<String> unresolved) {
+      List<String> servers, String server, Predicate<String> here, List<String> unresolved) {
+    String addr = String.join(",", servers);
     if (!server.isEmpty()) {
       if (!servers.contains(server)) {
         throw new InvalidSettingException(
-            SERVER,
+            Settings.SERVER,
             server,
-            "this is not an entry of " + ADDR + "=" + addr,
+            "this is not an entry of " + Settings.ADDR + "=" + addr,
             "use exactly one of these entries");
       }
       return server;
@@ -207,20 +155,20 @@ final class ClusterAddress {
         servers.stream().filter(s -> here.test(Membership.host(s))).collect(Collectors.toList());
     if (mine.isEmpty()) {
       throw new InvalidSettingException(
-          ADDR,
+          Settings.ADDR,
           addr,
           "no entry has an address of this machine"
               + (unresolved.isEmpty()
                   ? ""
                   : " (not resolved: " + String.join(", ", unresolved) + ")"),
-          "add this server, or set its entry in " + SERVER);
+          "add this server, or set its entry in " + Settings.SERVER);
     }
     if (mine.size() > 1) {
       throw new InvalidSettingException(
-          ADDR,
+          Settings.ADDR,
           addr,
           "the entries " + String.join(" and ", mine) + " are all on this machine",
-          "set " + SERVER + " to the entry of this server");
+          "set " + Settings.SERVER + " to the entry of this server");
     }
     return mine.get(0);
   }

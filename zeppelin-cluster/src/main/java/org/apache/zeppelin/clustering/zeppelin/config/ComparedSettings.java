@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Setting;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
@@ -15,11 +18,6 @@ public final class ComparedSettings {
 
   private static final List<String> NAMES =
       List.of(
-          "zeppelin.cluster.admin.role",
-          "zeppelin.cluster.interpreter.tls",
-          "zeppelin.cluster.name",
-          "zeppelin.cluster.rpc.call.max.bytes",
-          "zeppelin.cluster.session.timeout.ms",
           "zeppelin.interpreter.output.limit",
           "zeppelin.notebook.cron.enable",
           "zeppelin.notebook.cron.folders",
@@ -38,8 +36,10 @@ public final class ComparedSettings {
   }
 
   /** Returns the values by name; empty for a setting with its default value. */
-  public Map<String, String> values() {
+  public Map<String, String> values(Config module) {
     Map<String, String> values = new TreeMap<>();
+    Settings.all().filter(Setting::isSameOnAllServers).forEach(each -> values.put(each.key(), ""));
+    values.putAll(module.sameOnAllServers());
     NAMES.forEach(name -> values.put(name, reader.text(name, "")));
     return values;
   }

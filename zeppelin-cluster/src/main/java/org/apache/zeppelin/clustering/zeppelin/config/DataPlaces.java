@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
@@ -33,7 +35,7 @@ public final class DataPlaces implements BackupRestore.Places {
 
   @Override
   public Path cluster() {
-    return home().resolve(reader.text("zeppelin.cluster.dir", "cluster")).normalize();
+    return reader.get(Settings.DIR, home()).normalize();
   }
 
   @Override
@@ -43,9 +45,7 @@ public final class DataPlaces implements BackupRestore.Places {
 
   /** The plain copy of a server with this zeppelin.cluster.dir. */
   public Optional<Path> plainCopy(Path cluster) {
-    return Optional.of(reader.text("zeppelin.cluster.notes.copy.dir", "notebook-copy"))
-        .filter(copy -> !copy.isEmpty())
-        .map(copy -> cluster.resolve(copy).normalize());
+    return reader.get(Settings.NOTES_COPY_DIR, cluster).map(Path::normalize);
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class DataPlaces implements BackupRestore.Places {
   @Override
   public boolean imports() {
     return ClusterSettings.wanted(configuration)
-        && !reader.text(StorageChoice.STORAGE, "auto").equals("shared");
+        && !reader.get(Settings.NOTES_STORAGE, home()).equals("shared");
   }
 
   @Override

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /**
  * Chooses the address of the module's ports if /etc/hosts gives this server's name a loopback
@@ -12,7 +14,6 @@ import java.util.Optional;
  */
 final class ListenAddress {
 
-  static final String BIND = "zeppelin.cluster.bind";
   private static final String ALL = "0.0.0.0";
 
   final String address;
@@ -58,7 +59,7 @@ final class ListenAddress {
                 ? "set "
                 : "configure zeppelin.cluster.secret.file, or, if all networks of this machine"
                     + " are trusted, set ")
-            + BIND
+            + Settings.BIND
             + " to "
             + ALL;
     if (!given
@@ -66,7 +67,7 @@ final class ListenAddress {
             .flatMap(Optional::stream)
             .anyMatch(other -> !other.isLoopbackAddress())) {
       throw new InvalidSettingException(
-          BIND, "", problem + ", which is not safe without TLS", remedy);
+          Settings.BIND, "", problem + ", which is not safe without TLS", remedy);
     }
     return new ListenAddress(
         usual,

@@ -46,7 +46,7 @@ public final class LocalServer {
   private static Map<String, Object> describe() {
     try {
       ZeppelinConfiguration zeppelin = Releases.present().configuration();
-      String id = ClusterAddress.read(new SettingReader(zeppelin)).self();
+      String id = ClusterAddress.read(new SettingReader(zeppelin), Path.of("")).self();
       return Map.of(
           "id", id,
           "urls", urls(zeppelin, Membership.host(id)),

@@ -1,15 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
-import static org.apache.zeppelin.clustering.security.SecuritySettings.INSECURE;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.SECRET_FILE;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_AUTHORITY;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_CERTIFICATE;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_KEY;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_KEY_STORE;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_PASSWORD_FILE;
-import static org.apache.zeppelin.clustering.security.SecuritySettings.TLS_TRUST_STORE;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -18,6 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Setting;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.security.SecuritySettings.Kind;
@@ -28,64 +23,66 @@ import org.apache.zeppelin.clustering.security.SecuritySettings.Kind;
  */
 final class SecurityReader {
 
-  private static final List<String> PEM = List.of(TLS_CERTIFICATE, TLS_KEY, TLS_AUTHORITY);
-  private static final List<String> STORES =
-      List.of(TLS_KEY_STORE, TLS_TRUST_STORE, TLS_PASSWORD_FILE);
-  private static final String RELOAD = "zeppelin.cluster.tls.reload.ms";
-  private static final int DEFAULT_RELOAD_MILLIS = 10_000;
+  private static final List<Setting<Optional<Path>>> PEM =
+      List.of(Settings.TLS_CERTIFICATE, Settings.TLS_KEY, Settings.TLS_AUTHORITY);
+  private static final List<Setting<Optional<Path>>> STORES =
+      List.of(Settings.TLS_KEYSTORE, Settings.TLS_TRUSTSTORE, Settings.TLS_PASSWORD_FILE);
 
-  private final SettingReader reader;
-  private final Path home;
+  private final Config settings;
 
-  /**
-   * @param home base directory of relative file names
-   */
-  SecurityReader(SettingReader reader, Path home) {
-    this.reader = reader;
-    this.home = home;
+  SecurityReader(Config settings) {
+    this.settings = settings;
   }
 
   /**
    * @param ownHost host of this server in zeppelin.cluster.addr
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
-  SecuritySettings read(String clusterName, String ownHost) {
-    boolean pem = Stream.of(TLS_CERTIFICATE, TLS_KEY, TLS_AUTHORITY).anyMatch(this::given);
-    boolean stores = Stream.of(TLS_KEY_STORE, TLS_TRUST_STORE).anyMatch(this::given);
-    List<String> ways = new ArrayList<>();
+  SecuritySettings read(String ownHost) {
+    boolean pem = PEM.stream().anyMatch(this::given);
+    boolean stores = given(Settings.TLS_KEYSTORE) || given(Settings.TLS_TRUSTSTORE);
+    List<Setting<?>> ways = new ArrayList<>();
     if (pem) {
-      ways.add(TLS_CERTIFICATE);
+      ways.add(Settings.TLS_CERTIFICATE);
     }
     if (stores) {
-      ways.add(TLS_KEY_STORE);
+      ways.add(Settings.TLS_KEYSTORE);
     }
-    if (given(SECRET_FILE)) {
-      ways.add(SECRET_FILE);
+    if (given(Settings.SECRET_FILE)) {
+      ways.add(Settings.SECRET_FILE);
     }
     if (ways.size() > 1) {
       throw new InvalidSettingException(
           ways.get(1),
-          reader.text(ways.get(1), ""),
+          settings.text(ways.get(1)),
           ways.get(0) + " is also set",
-          "keep one of " + String.join(", ", ways));
+          "keep one of " + ways.stream().map(Setting::key).collect(Collectors.joining(", ")));
     }
-    long reload = reader.number(RELOAD, DEFAULT_RELOAD_MILLIS, 100);
-    Optional<Path> password = Optional.of(TLS_PASSWORD_FILE).filter(this::given).map(this::file);
+    long reload = settings.get(Settings.TLS_RELOAD_MS);
     if (pem) {
-      requireAll(PEM);
-      return SecuritySettings.pem(
-              file(TLS_CERTIFICATE), file(TLS_KEY), file(TLS_AUTHORITY), password, reload)
+      List<Path> files = files(PEM);
+      Optional<Path> password = settings.get(Settings.TLS_PASSWORD_FILE);
+      return SecuritySettings.pem(files.get(0), files.get(1), files.get(2), password, reload)
           .on(plain(ownHost));
     }
     if (stores) {
-      requireAll(STORES);
-      return SecuritySettings.keyStores(
-              file(TLS_KEY_STORE), file(TLS_TRUST_STORE), file(TLS_PASSWORD_FILE), reload)
+      List<Path> files = files(STORES);
+      return SecuritySettings.keyStores(files.get(0), files.get(1), files.get(2), reload)
           .on(plain(ownHost));
     }
-    return given(SECRET_FILE)
-        ? SecuritySettings.secret(file(SECRET_FILE), clusterName, plain(ownHost), reload)
-        : SecuritySettings.none();
+    if (ways.isEmpty() && settings.get(Settings.INTERPRETER_TLS).equals("require")) {
+      throw new InvalidSettingException(
+          Settings.INTERPRETER_TLS,
+          "require",
+          "the servers have neither a secret nor certificates",
+          "configure one of them as docs/security.md describes, or use prefer");
+    }
+    return settings
+        .get(Settings.SECRET_FILE)
+        .map(
+            file ->
+                SecuritySettings.secret(file, settings.get(Settings.NAME), plain(ownHost), reload))
+        .orElseGet(SecuritySettings::none);
   }
 
   /**
@@ -95,7 +92,7 @@ final class SecurityReader {
    * @throws InvalidSettingException if they can, and zeppelin.cluster.insecure does not allow it
    */
   boolean insecure(SecuritySettings security, String bind, List<String> servers) {
-    boolean wanted = reader.flag(INSECURE);
+
     if (security.kind() != Kind.NONE) {
       return false;
     }
@@ -107,43 +104,42 @@ final class SecurityReader {
     if (outside.isEmpty()) {
       return false;
     }
-    if (!wanted) {
+    if (!settings.get(Settings.INSECURE)) {
       throw new InvalidSettingException(
-          INSECURE,
+          Settings.INSECURE,
           "false",
           "the ports of this server on "
               + String.join(", ", outside)
               + " need no authentication, and every client that reaches them can run code on this"
               + " server",
           "configure the same "
-              + SECRET_FILE
+              + Settings.SECRET_FILE
               + " on all servers, or certificates ("
-              + TLS_CERTIFICATE
+              + Settings.TLS_CERTIFICATE
               + "), or, in a trusted network, set "
-              + INSECURE
+              + Settings.INSECURE
               + " to true");
     }
     return true;
   }
 
-  private boolean given(String name) {
-    return !reader.text(name, "").isEmpty();
+  private boolean given(Setting<Optional<Path>> setting) {
+    return settings.get(setting).isPresent();
   }
 
-  private Path file(String name) {
-    return home.resolve(reader.text(name, ""));
-  }
-
-  private void requireAll(List<String> names) {
-    for (String name : names) {
-      if (!given(name)) {
+  private List<Path> files(List<Setting<Optional<Path>>> group) {
+    for (Setting<Optional<Path>> setting : group) {
+      if (!given(setting)) {
         throw new InvalidSettingException(
-            name,
+            setting,
             "",
-            "this is required together with " + names.get(0),
+            "this is required together with " + group.get(0),
             "set a file, or remove all settings of this group");
       }
     }
+    return group.stream()
+        .map(each -> settings.get(each).orElseThrow())
+        .collect(Collectors.toList());
   }
 
   /** Removes the brackets of an IPv6 address. */

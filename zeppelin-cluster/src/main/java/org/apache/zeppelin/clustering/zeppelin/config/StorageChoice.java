@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 
 /** Decides whether the servers keep the notes on their own disks or share a storage. */
 public final class StorageChoice {
-
-  public static final String STORAGE = "zeppelin.cluster.notes.storage";
 
   private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
   private static final String FILES = "org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
@@ -36,22 +36,21 @@ public final class StorageChoice {
   private StorageChoice() {}
 
   /**
-   * @param cluster the value of zeppelin.cluster.dir
    * @param notebook the result of {@link #notebookDirectory}
-   * @throws InvalidSettingException if the setting is invalid, or would bring back old notes
+   * @throws InvalidSettingException if the setting would bring back old notes
    */
-  static boolean isOwn(SettingReader reader, Path cluster, Optional<Path> notebook) {
-    String storage = reader.text(STORAGE, "auto");
+  static boolean isOwn(Config settings, Optional<Path> notebook) {
+    String storage = settings.get(Settings.NOTES_STORAGE);
     Optional<ImportMarker> imported = notebook.map(ImportMarker::new).filter(ImportMarker::exists);
     switch (storage) {
       case "own":
         return true;
       case "auto":
-        return imported.isPresent() || isOwnByDefault(cluster, notebook);
-      case "shared":
+        return imported.isPresent() || isOwnByDefault(settings.get(Settings.DIR), notebook);
+      default:
         if (imported.isPresent()) {
           throw new InvalidSettingException(
-              STORAGE,
+              Settings.NOTES_STORAGE,
               storage,
               "the notes in "
                   + notebook.get()
@@ -59,8 +58,6 @@ public final class StorageChoice {
               "remove the setting, " + imported.get().remedy());
         }
         return false;
-      default:
-        throw SettingReader.wrong(STORAGE, storage, "auto, own or shared");
     }
   }
 
@@ -86,11 +83,11 @@ public final class StorageChoice {
    * Keeps the choice of a server without metadata. Call this before the metadata is created:
    * without the file, it looks like that of the first release.
    */
-  public static void begin(StorageSettings storage) {
-    Path file = storage.directory().resolveSibling(BEGAN_OWN).toAbsolutePath();
+  public static void begin(Config settings) {
+    Path file = settings.get(Settings.DIR).resolve(BEGAN_OWN).toAbsolutePath();
     DurableFiles disk = new DurableFiles();
     try {
-      if (storage.own()) {
+      if (settings.get(Settings.NOTES_STORAGE).equals("own")) {
         if (!Files.exists(file.getParent())) {
           PrivateFiles.make(Files.createDirectories(file.getParent()));
         }
@@ -108,10 +105,10 @@ public final class StorageChoice {
    * Keeps the choice for later starts. Otherwise a shared directory that is not mounted would look
    * like that of a new cluster.
    */
-  public static void record(StorageSettings storage) {
-    Path file = storage.directory().resolveSibling(WAS_SHARED);
+  public static void record(Config settings) {
+    Path file = settings.get(Settings.DIR).resolve(WAS_SHARED);
     try {
-      if (storage.own()) {
+      if (settings.get(Settings.NOTES_STORAGE).equals("own")) {
         Files.deleteIfExists(file);
       } else if (!Files.exists(file)) {
         Files.createFile(file);
@@ -167,5 +164,13 @@ public final class StorageChoice {
     } catch (URISyntaxException e) {
       return directory.contains(":") ? Optional.empty() : Optional.of(home.resolve(directory));
     }
+  }
+
+  /**
+   * The highest format of the metadata that a server accepts. It depends on the storage, so a
+   * server whose setting differs from that of the cluster gets no session, and writes no notes.
+   */
+  static int format(boolean ownStorage) {
+    return ownStorage ? Format.UNDERSTOOD : Format.JOBS;
   }
 }

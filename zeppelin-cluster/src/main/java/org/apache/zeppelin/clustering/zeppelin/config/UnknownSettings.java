@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Setting;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /** Warns of misspelled and former settings, which would be ignored without a word. */
 final class UnknownSettings {
@@ -19,7 +22,7 @@ final class UnknownSettings {
   /** Settings of former releases and of Zeppelin's old cluster mode, with their successors. */
   private static final Map<String, String> SUCCESSORS =
       Map.of(
-          "zeppelin.cluster.rpc.frame.max.bytes", ConnectionReader.MAX_CALL_BYTES,
+          "zeppelin.cluster.rpc.frame.max.bytes", Settings.RPC_CALL_MAX_BYTES.key(),
           "zeppelin.cluster.heartbeat.interval", "zeppelin.cluster.heartbeat.interval.ms",
           "zeppelin.cluster.heartbeat.timeout", "zeppelin.cluster.session.timeout.ms");
 
@@ -33,16 +36,15 @@ final class UnknownSettings {
    * Returns sentences without the final full stop, in the order of the given names.
    *
    * @param given names of properties and environment variables, also those of other programs
-   * @param known names of the settings that have an effect
    */
-  static List<String> warnings(Collection<String> given, Set<String> known) {
+  static List<String> warnings(Collection<String> given) {
+    Set<String> known = Settings.ofServers().stream().map(Setting::key).collect(Collectors.toSet());
     List<String> warnings = new ArrayList<>();
     for (String name : given) {
       if (name.startsWith(PREFIX)) {
         warning(name, known, UnaryOperator.identity()).ifPresent(warnings::add);
-      } else if (name.startsWith(SettingReader.variable(PREFIX))
-          && !OTHER_VARIABLES.contains(name)) {
-        warning(name, known, SettingReader::variable).ifPresent(warnings::add);
+      } else if (name.startsWith(Setting.variable(PREFIX)) && !OTHER_VARIABLES.contains(name)) {
+        warning(name, known, Setting::variable).ifPresent(warnings::add);
       }
     }
     return warnings;

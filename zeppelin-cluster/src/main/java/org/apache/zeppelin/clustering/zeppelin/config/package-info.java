@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The module's settings: read, checked once at the start, and immutable afterwards.
+ * Reads the table in {@code config} from Zeppelin's settings, once at the start.
  *
- * <p>{@link ClusterSettings} contains all of them, grouped by the package that uses them. {@link
- * InvalidSettingException} reports an invalid setting at the start.
+ * <p>{@link ClusterSettings} checks the values together, and fills in what follows from them.
  *
  * <p>{@link MenuEntry} changes a setting of Zeppelin, to add the page "Cluster" to its menu.
  *

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -94,7 +95,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.jobs = jobs;
     this.enabled = services.settings().zeppelin().isZeppelinNotebookCronEnable();
     this.logins = !services.settings().zeppelin().getShiroPath().isBlank();
-    this.adminRole = services.settings().adminRole();
+    this.adminRole = services.config().get(Settings.ADMIN_ROLE);
     this.zone = services.servers().scheduleZone();
     this.local = new ZeppelinCron(zeppelin, services, notes, storage, open, jobs, runs);
     this.firings =
@@ -104,8 +105,8 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
             new Peers(services.metadata(), services.clients()),
             local,
             services.retries()::submit,
-            services.settings().cronWaitMillis(),
-            services.settings().cronRuns());
+            services.config().get(Settings.CRON_WAIT_MS),
+            services.config().get(Settings.CRON_RUNS_MAX));
   }
 
   /** Starts to follow the log. Call before this server's session is opened. */

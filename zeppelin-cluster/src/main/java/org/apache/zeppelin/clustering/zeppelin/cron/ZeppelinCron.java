@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.ExposedSchedules;
 import org.apache.zeppelin.clustering.cron.FiringChange;
 import org.apache.zeppelin.clustering.cron.LocalCron;
@@ -270,8 +271,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       }
     }
     try {
-      exposed.update(
-          services.settings().metadata().storageDir(), paths, services.metadata().local());
+      exposed.update(services.config().get(Settings.DIR), paths, services.metadata().local());
     } catch (IOException e) {
       LOGGER.warn("List of schedules for doctor not written reason={}", e.toString());
     }

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
@@ -92,7 +93,7 @@ public final class Doctor {
         settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
         directories(settings, compared);
         installation(settings);
-        ScheduleCheck.check(settings.metadata().storageDir(), findings);
+        ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
         secret(settings);
       }
       Facts facts =
@@ -123,8 +124,8 @@ public final class Doctor {
 
   private void directories(ClusterSettings settings, ComparedSettings compared) throws IOException {
     OwnChecks checks = new OwnChecks(findings);
-    checks.directory("metadata", settings.metadata().storageDir(), FREE_MIN_BYTES);
-    Optional<Path> notes = settings.storage().own() ? Optional.empty() : compared.notes();
+    checks.directory("metadata", settings.config().get(Settings.DIR), FREE_MIN_BYTES);
+    Optional<Path> notes = settings.ownStorage() ? Optional.empty() : compared.notes();
     if (notes.isPresent()) {
       checks.directory("notes", notes.get(), FREE_MIN_BYTES);
     }
@@ -132,8 +133,8 @@ public final class Doctor {
 
   private void installation(ClusterSettings settings) throws IOException {
     OwnChecks checks = new OwnChecks(findings);
-    Optional<Path> notes = settings.storage().formerDirectory();
-    if (settings.storage().own() && notes.isPresent()) {
+    Optional<Path> notes = settings.formerDirectory();
+    if (settings.ownStorage() && notes.isPresent()) {
       ZeppelinConfiguration configuration = settings.zeppelin();
       boolean needed =
           !configuration.getShiroPath().isBlank()
@@ -146,7 +147,7 @@ public final class Doctor {
               ? Optional.of(Path.of(configuration.getNotebookAuthorizationPath(true)))
               : Optional.empty());
     }
-    checks.report(new InstallReport(new OriginalFiles(settings.metadata().storageDir())));
+    checks.report(new InstallReport(new OriginalFiles(settings.config().get(Settings.DIR))));
   }
 
   /** Adds only a note, because a team whose members trust each other needs no remedy. */
@@ -155,7 +156,7 @@ public final class Doctor {
     if (file.isPresent() && !settings.zeppelin().getShiroPath().isBlank()) {
       String runner = System.getenv().getOrDefault(SecretCheck.RUNNER, "");
       new SecretCheck(SecretCheck::execute)
-          .warning(file.get(), runner, settings.confEnvironment())
+          .warning(file.get(), runner, settings.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT))
           .ifPresent(findings::note);
     }
   }

@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
-import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 
 /** Collects the {@link Facts} of this server. */
 final class FactReader {
@@ -47,13 +46,12 @@ final class FactReader {
    */
   Facts read(String zeppelin, Path shiro) throws IOException {
     Optional<Path> notes = settings.sharedDirectory();
-    Map<String, String> values = compared.values();
-    values.put(StorageChoice.STORAGE, settings.storage().own() ? "own" : "shared");
+
     return new Facts(
         settings.self(),
         zeppelin,
         addresses(),
-        values,
+        compared.values(settings.config()),
         names(compared.interpreters()),
         trust(),
         Files.isRegularFile(shiro) ? checksum(Files.readAllBytes(shiro)) : "",

@@ -2,15 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -36,9 +35,6 @@ import org.apache.zeppelin.user.AuthenticationInfo;
  */
 @TouchesZeppelin("find the process of a group and use it")
 public final class InterpreterProcessProvider {
-
-  /** Interpreter property: comma-separated labels that a server must have to start the process. */
-  static final String LABELS = "zeppelin.cluster.placement.labels";
 
   private final InterpreterCluster cluster;
   private final ZeppelinGroups groups;
@@ -206,10 +202,7 @@ public final class InterpreterProcessProvider {
   }
 
   static Set<String> labels(Properties properties) {
-    return Arrays.stream(properties.getProperty(LABELS, "").split(","))
-        .map(String::trim)
-        .filter(label -> !label.isEmpty())
-        .collect(Collectors.toCollection(HashSet::new));
+    return Settings.PLACEMENT_LABELS.in(strings(properties)).orElse(Set.of());
   }
 
   static Map<String, String> strings(Properties properties) {

@@ -16,6 +16,7 @@ import org.apache.shiro.session.InvalidSessionException;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -88,7 +89,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       Consumer<NotebookSocket> left) {
     this.configuration = services.settings().zeppelin();
     long maxAgeNanos =
-        TimeUnit.MILLISECONDS.toNanos(services.settings().logins().rolesMaxAgeMillis());
+        TimeUnit.MILLISECONDS.toNanos(services.config().get(Settings.LOGIN_ROLES_MAX_AGE_MS));
     UnaryOperator<String> naming =
         configuration.isUsernameForceLowerCase() ? String::toLowerCase : UnaryOperator.identity();
     // Roles that were read before the machine was suspended are too old.
@@ -98,7 +99,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
         new SharedLogins(
             services.metadata(),
             services.retries()::submit,
-            services.settings().logins(),
+            services.config(),
             naming,
             accounts,
             elapsed,

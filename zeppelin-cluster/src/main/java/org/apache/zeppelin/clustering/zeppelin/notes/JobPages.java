@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -167,7 +168,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
   }
 
   private long callMillis() {
-    return services.settings().interpreters().callTimeoutMillis();
+    return services.config().get(Settings.CALL_TIMEOUT_MS);
   }
 
   /** Reads only the notes that the user may see on the page. */

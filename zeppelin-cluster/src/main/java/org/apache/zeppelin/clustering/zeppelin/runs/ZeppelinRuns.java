@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
@@ -41,13 +42,13 @@ import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
-import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
@@ -150,8 +151,10 @@ public final class ZeppelinRuns implements LocalRuns {
             services.servers(),
             this,
             services.retries()::submit,
-            services.settings().runsKept(),
-            services.settings().runLimits(),
+            services.config().get(Settings.RUNS_HISTORY_COUNT),
+            new RunLimits(
+                services.config().get(Settings.RUNS_TIMEOUT_MS),
+                services.config().get(Settings.RUNS_OVERDUE_MS)),
             System::nanoTime);
   }
 
@@ -450,7 +453,8 @@ public final class ZeppelinRuns implements LocalRuns {
   private void store(RunSetup.Parameters parameters, RunSetup setup) throws IOException {
     String json = GSON.toJson(parameters);
     setup.tooLarge =
-        json.getBytes(StandardCharsets.UTF_8).length > services.settings().runParameterBytes();
+        json.getBytes(StandardCharsets.UTF_8).length
+            > services.config().get(Settings.RUNS_PARAMETERS_MAX_BYTES);
     if (!setup.tooLarge) {
       // Parameters can be secrets, so they are protected like credentials.
       setup.encrypted = cipher.isPresent();
@@ -477,9 +481,9 @@ public final class ZeppelinRuns implements LocalRuns {
     if (setup.tooLarge) {
       throw new IllegalArgumentException(
           "The run was not started: its parameters exceed "
-              + Words.count(services.settings().runParameterBytes(), "byte")
+              + Words.count(services.config().get(Settings.RUNS_PARAMETERS_MAX_BYTES), "byte")
               + ". Shorten them, or raise "
-              + ClusterSettings.RUN_PARAMETERS);
+              + Settings.RUNS_PARAMETERS_MAX_BYTES);
     }
     return text(setup);
   }
@@ -511,7 +515,7 @@ public final class ZeppelinRuns implements LocalRuns {
     ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, !isolation.isEmpty());
     plan.paragraphs().forEach(execution::add);
     String obstacle =
-        setup.tooLarge ? "its parameters exceed " + ClusterSettings.RUN_PARAMETERS : null;
+        setup.tooLarge ? "its parameters exceed " + Settings.RUNS_PARAMETERS_MAX_BYTES : null;
     try {
       if (setup.parameters != null) {
         execution.use(stored(setup));

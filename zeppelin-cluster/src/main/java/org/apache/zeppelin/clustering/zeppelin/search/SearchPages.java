@@ -17,6 +17,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -119,7 +120,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
         new Authorities(
             services.metadata(),
             this::removed,
-            services.settings().interpreters().callTimeoutMillis(),
+            services.config().get(Settings.CALL_TIMEOUT_MS),
             System::nanoTime);
   }
 
@@ -128,7 +129,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     Path directory =
         zeppelin.isZeppelinSearchUseDisk()
             ? Path.of(zeppelin.getZeppelinSearchIndexPath())
-            : settings.storage().directory().getParent();
+            : settings.notesDirectory().getParent();
     return Optional.of(directory.resolve(".search-state"))
         .filter(file -> zeppelin.getBoolean(ConfVars.ZEPPELIN_SEARCH_ENABLE));
   }
@@ -181,7 +182,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     Map<String, List<SearchHit>> answers =
         peers.callOthers(
             self,
-            services.settings().interpreters().callTimeoutMillis(),
+            services.config().get(Settings.CALL_TIMEOUT_MS),
             client -> client.search(query),
             (other, e) ->
                 LOGGER.warn(

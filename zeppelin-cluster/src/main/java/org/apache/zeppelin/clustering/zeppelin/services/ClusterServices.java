@@ -6,18 +6,23 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
+import org.apache.zeppelin.clustering.interpreters.ProcessTls;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
@@ -46,13 +51,13 @@ import org.apache.zeppelin.clustering.servers.LostServers;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
-import org.apache.zeppelin.clustering.servers.ServerSettings;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +73,7 @@ public final class ClusterServices {
   private static final int PROCESS_CONNECT_TIMEOUT_MILLIS = 5_000;
 
   private final ClusterSettings settings;
+  private final Config config;
   private final String release;
   private final Optional<ClusterTls> tls;
   private final MetadataServer metadataServer;
@@ -97,14 +103,15 @@ public final class ClusterServices {
 
   public ClusterServices(ClusterSettings settings, String release) {
     this.settings = settings;
+    this.config = settings.config();
     this.release = release;
     this.report = new InstallReport(originals());
-    ServerSettings serverSettings = settings.serverSettings();
+
     this.tls = ClusterTls.open(settings.security());
-    this.metadataServer = new MetadataServer(settings.metadata(), tls);
+    this.metadataServer = new MetadataServer(config, tls);
     this.metadata = metadataServer.metadata();
     this.timeline = new Timeline(() -> metadata.status().servers());
-    this.leader = new LeaderSessions(serverSettings, this::probe);
+    this.leader = new LeaderSessions(config, this::probe);
     this.servers =
         new Servers(
             metadata,
@@ -114,44 +121,53 @@ public final class ClusterServices {
                 settings.servicePort(),
                 settings.webPort(),
                 System.currentTimeMillis(),
-                List.copyOf(settings.labels()),
+                List.copyOf(config.get(Settings.LABELS)),
                 release,
-                settings.weight(),
-                settings.maxProcesses()),
-            serverSettings);
+                config.get(Settings.WEIGHT),
+                config.get(Settings.PROCESSES_MAX)),
+            config);
     servers.followDisk(metadataServer::disk);
-    File disk = settings.metadata().storageDir().toFile();
+    File disk = config.get(Settings.DIR).toFile();
     servers
         .details()
         .add(
             details ->
                 details.setDiskCapacity(disk.getTotalSpace()).setDiskFree(disk.getUsableSpace()));
-    this.retries = new RetryQueue(settings.metadata(), metadata::commit);
+    this.retries = new RetryQueue(config, metadata::commit);
     RpcSockets sockets =
         tls.map(t -> RpcSockets.tls(t, metadataServer::admits))
             .orElseGet(RpcSockets::plain)
             .of(metadataServer::identity, metadataServer::accepts);
-    this.clients = new RpcClients(settings.rpcClients(), sockets, System::nanoTime);
+    this.clients = new RpcClients(config, sockets, System::nanoTime);
     this.directory =
         new SharedDirectoryCheck(metadata, settings.sharedDirectory(), metadataServer::stepDown);
     this.connector = tls.map(t -> connector(sockets));
     this.tunnels =
         connector.map(
             targets ->
-                new TunnelServer(targets, settings.maxTunnels(), PROCESS_CONNECT_TIMEOUT_MILLIS));
+                new TunnelServer(
+                    targets,
+                    config.get(Settings.INTERPRETER_TUNNELS_MAX),
+                    PROCESS_CONNECT_TIMEOUT_MILLIS));
     this.service = new DeferredService(settings.self());
     this.rpc =
         new RpcServer(
             new InetSocketAddress(settings.bind(), settings.servicePort()),
             service.calls(),
-            settings.rpcLimits(),
+            config,
             sockets,
             System::nanoTime,
             tunnels);
     this.storage =
-        settings.storage().own()
+        settings.ownStorage()
             ? Optional.of(
-                new OwnStorage(metadata, new Peers(metadata, clients), settings.storage()))
+                new OwnStorage(
+                    metadata,
+                    new Peers(metadata, clients),
+                    config,
+                    settings.notesDirectory(),
+                    settings.formerDirectory(),
+                    Releases.present().fileNames()))
             : Optional.empty();
     storage.ifPresent(
         own -> {
@@ -175,13 +191,10 @@ public final class ClusterServices {
         settings.self(),
         new Machine(settings.ownHost()),
         metadata::local,
-        settings.processTls(),
+        ProcessTls.valueOf(config.get(Settings.INTERPRETER_TLS).toUpperCase(Locale.ROOT)),
         new TunnelClients(
-            sockets,
-            settings.rpcClients().connectTimeoutMillis(),
-            2 * PROCESS_CONNECT_TIMEOUT_MILLIS),
-        settings.serverSettings().sessionTimeoutMillis()
-            + settings.interpreters().callTimeoutMillis(),
+            sockets, config.get(Fixed.RPC_CONNECT_MS), 2 * PROCESS_CONNECT_TIMEOUT_MILLIS),
+        config.get(Settings.SESSION_TIMEOUT_MS) + config.get(Settings.CALL_TIMEOUT_MS),
         System::nanoTime);
   }
 
@@ -204,7 +217,7 @@ public final class ClusterServices {
     settings.bindWarning().ifPresent(LOGGER::warn);
     settings.securityWarning().ifPresent(LOGGER::warn);
     // Before the waits below: a server that waits can be stopped at once.
-    settings.drainFile().ifPresent(this::watchDrainFile);
+    config.get(Settings.DRAIN_FILE).ifPresent(this::watchDrainFile);
     tls.ifPresent(ClusterTls::start);
     try {
       rpc.start();
@@ -212,19 +225,19 @@ public final class ClusterServices {
       throw new IllegalStateException(e.getMessage(), e);
     }
     metadata.watch(timeline);
-    OptionalInt stored = MetadataServer.storedFormat(settings.metadata().storageDir());
+    OptionalInt stored = MetadataServer.storedFormat(settings.config().get(Settings.DIR));
     boolean first = stored.isEmpty();
     if (first) {
-      StorageChoice.begin(settings.storage());
+      StorageChoice.begin(config);
     }
     metadataServer.start(directory.addTo(leader));
-    StorageChoice.record(settings.storage());
+    StorageChoice.record(config);
     metadata.watch(new LostServers(clients, this::lost));
     leader.start(metadata);
     try {
       metadataServer.awaitMember(LOGGER::warn);
       if (stored.orElse(0) < Format.JOBS) {
-        new FormatOffer(metadata, settings.serverSettings().format(), release)
+        new FormatOffer(metadata, settings.config().get(Format.ACCEPTED), release)
             .await(() -> metadataServer.problem().isEmpty(), LOGGER::warn)
             .ifPresent(
                 why -> {
@@ -237,15 +250,18 @@ public final class ClusterServices {
     }
     joined = true;
     metadataServer.identify();
-    metadataServer.watchDisks(
-        storage.map(own -> settings.storage().directory()), new DurableFiles());
+    metadataServer.watchDisks(storage.map(own -> settings.notesDirectory()), new DurableFiles());
     settings
         .sharedDirectory()
         .map(notes -> notes.resolve(StorageFence.DIRECTORY))
         .ifPresent(fence -> metadataServer.watchSharedDisk(fence, new DurableFiles()));
     storage.ifPresent(OwnStorage::start);
-    settings.mirror().ifPresent(git -> storage.orElseThrow().startMirror(git, servers::session));
-    settings.metadata().membersFile().ifPresent(file -> followMembersFile(file, refuse));
+    if (!config.get(Settings.MIRROR_URL).isEmpty()) {
+      storage.orElseThrow().startMirror(servers::session);
+    }
+    config
+        .get(Settings.MEMBERS_FILE)
+        .ifPresent(file -> followMembersFile(new MembersFile(file), refuse));
     // In the background: a server without a majority must start, and tell its users so.
     DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
     return first;
@@ -312,6 +328,10 @@ public final class ClusterServices {
   private void lost(String server) {
     connector.ifPresent(c -> c.cut(server));
     tunnels.ifPresent(t -> t.cut(server));
+  }
+
+  public Config config() {
+    return config;
   }
 
   public ClusterSettings settings() {
@@ -383,7 +403,7 @@ public final class ClusterServices {
 
   /** Zeppelin's files as they were at the first start. */
   public OriginalFiles originals() {
-    return new OriginalFiles(settings.metadata().storageDir());
+    return new OriginalFiles(config.get(Settings.DIR));
   }
 
   public InstallReport report() {

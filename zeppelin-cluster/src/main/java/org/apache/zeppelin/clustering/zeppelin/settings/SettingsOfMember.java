@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.OlderProcesses;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -57,7 +58,7 @@ public final class SettingsOfMember implements AutoCloseable {
         services.servers(),
         local,
         subjects -> services.report().conflicts(file, subjects.values()),
-        services.settings().interpreters().callTimeoutMillis(),
+        services.config().get(Settings.CALL_TIMEOUT_MS),
         System::nanoTime);
   }
 

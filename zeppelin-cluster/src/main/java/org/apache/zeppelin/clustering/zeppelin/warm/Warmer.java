@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
+import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -33,7 +36,6 @@ import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.warm.Admission;
 import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.warm.Wishes;
-import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,9 @@ import org.slf4j.LoggerFactory;
 final class Warmer {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Warmer.class);
+
+  /** Warm processes use only spare processors, unless the settings have a threshold. */
+  private static final double CPU_THRESHOLD = 0.9;
 
   /** Each one is a request to the leader. */
   private static final int PLACEMENTS_PER_ROUND = 2;
@@ -70,17 +75,19 @@ final class Warmer {
       Wishes wishes,
       WarmUp warmUp,
       ToLongFunction<String> expectedBytes) {
-    ClusterSettings settings = services.settings();
+    Config settings = services.config();
     this.metadata = services.metadata();
     this.servers = services.servers();
     this.cluster = cluster;
     this.wishes = wishes;
     this.warmUp = warmUp;
     this.admission =
-        new Admission(settings.warm().memoryFraction(), settings.placement().warmCpuThreshold());
+        new Admission(
+            settings.get(Settings.WARM_MEMORY_FRACTION),
+            settings.get(Settings.PLACEMENT_THRESHOLD_CPU).orElse(CPU_THRESHOLD));
     this.expectedBytes = expectedBytes;
-    this.choices = settings.placement().followsHomes() ? 1 : Long.MAX_VALUE;
-    this.loadWindowMillis = settings.serverSettings().loadWindowMillis();
+    this.choices = Policies.followHomes(settings) ? 1 : Long.MAX_VALUE;
+    this.loadWindowMillis = settings.get(Settings.LOAD_WINDOW_MS);
   }
 
   /** Fulfils the wishes for which there is room now. */

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -32,8 +34,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.warm.LastUsed;
-import org.apache.zeppelin.clustering.warm.WarmRules;
-import org.apache.zeppelin.clustering.warm.WarmSettings;
 import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.warm.Wishes;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -79,7 +79,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
 
   private final ClusterServices services;
   private final Metadata metadata;
-  private final WarmSettings settings;
+  private final Config settings;
   private final Forecast forecast;
   private final WarmNotes notes;
   private final ZeppelinRuns runs;
@@ -123,7 +123,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
       Function<String, Set<String>> roles) {
     this.services = services;
     this.metadata = services.metadata();
-    this.settings = services.settings().warm();
+    this.settings = services.config();
     this.forecast = forecast;
     this.notes = notes;
     this.runs = runs;
@@ -132,8 +132,10 @@ public final class Warming implements MetadataListener, AutoCloseable {
   }
 
   public void start() {
-    if (settings.on()) {
-      long scan = Math.max(ROUND_MILLIS, Math.min(settings.leadMillis() / SCANS_PER_LEAD, 10_000));
+    if (settings.get(Settings.WARM)) {
+      long scan =
+          Math.max(
+              ROUND_MILLIS, Math.min(settings.get(Settings.WARM_LEAD_MS) / SCANS_PER_LEAD, 10_000));
       watch = metadata.watch(this);
       DaemonThreads.repeat(collecting, this::scan, scan, scan, TimeUnit.MILLISECONDS);
       DaemonThreads.repeat(warming, warmer::round, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
@@ -169,7 +171,9 @@ public final class Warming implements MetadataListener, AutoCloseable {
 
   /** Called before a paragraph is sent. Records the interpreter for the next login of its user. */
   public void runs(Paragraph paragraph, RemoteInterpreter interpreter) {
-    if (!settings.on() || paragraph == null || paragraph.getAuthenticationInfo() == null) {
+    if (!settings.get(Settings.WARM)
+        || paragraph == null
+        || paragraph.getAuthenticationInfo() == null) {
       return;
     }
     Note note = paragraph.getNote();
@@ -253,7 +257,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
   }
 
   private boolean isSetTime(InterpreterSetting setting, long since) {
-    String times = setting.getJavaProperties().getProperty(WarmRules.AT);
+    String times = setting.getJavaProperties().getProperty(Settings.WARM_AT.key());
     if (times == null || invalidTimes.contains(times)) {
       return false;
     }
@@ -266,7 +270,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
       invalidTimes.add(times);
       LOGGER.warn(
           "{} of interpreter {} has no effect: {}. Use a cron expression, such as 0 45 7 ? * MON-FRI",
-          WarmRules.AT,
+          Settings.WARM_AT.key(),
           setting.getName(),
           e.getMessage());
       return false;
@@ -299,7 +303,9 @@ public final class Warming implements MetadataListener, AutoCloseable {
             .collect(Collectors.toSet());
     runs.schedules().stream()
         .filter(schedule -> schedule.nextMillis() - scannedMillis > LATEST_MILLIS)
-        .filter(schedule -> schedule.nextMillis() - scannedMillis <= settings.leadMillis())
+        .filter(
+            schedule ->
+                schedule.nextMillis() - scannedMillis <= settings.get(Settings.WARM_LEAD_MS))
         .filter(schedule -> !dueRead.containsKey(schedule.noteId()))
         .filter(schedule -> !prepared.contains(schedule.noteId()))
         .sorted(Comparator.comparingLong(Schedule::nextMillis))
@@ -369,7 +375,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failure.
   private void later(long millis, Task task) {
-    if (!settings.on()) {
+    if (!settings.get(Settings.WARM)) {
       return;
     }
     Runnable quiet =

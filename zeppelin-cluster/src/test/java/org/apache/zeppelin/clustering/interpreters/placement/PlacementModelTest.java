@@ -11,6 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
 
@@ -80,32 +83,34 @@ public class PlacementModelTest {
     return random.nextInt(3) == 0 ? 1 + random.nextInt(5) : 0;
   }
 
-  private static double load(Plain server, PlacementSettings settings) {
+  private static double load(Plain server, Config settings) {
     double cpu =
-        server.cpu + server.pending * settings.pendingCpuThousandths / 1000.0 / server.cores;
-    double memory = server.memory + server.pending * settings.pendingMemoryBytes / 1000.0;
-    return settings.cpuWeight * cpu
-        + settings.memoryWeight * memory
-        + settings.processWeight * server.processes / server.cores;
+        server.cpu + server.pending * settings.get(Fixed.PENDING_CPU) / 1000.0 / server.cores;
+    double memory =
+        server.memory + server.pending * settings.get(Fixed.PENDING_MEMORY_BYTES) / 1000.0;
+    return settings.get(Settings.PLACEMENT_WEIGHT_CPU) * cpu
+        + settings.get(Settings.PLACEMENT_WEIGHT_MEMORY) * memory
+        + settings.get(Settings.PLACEMENT_WEIGHT_PROCESSES) * server.processes / server.cores;
   }
 
-  private static boolean fits(Plain server, PlacementRequest request, PlacementSettings settings) {
+  private static boolean fits(Plain server, PlacementRequest request, Config settings) {
     double cpu =
-        server.cpu + server.pending * settings.pendingCpuThousandths / 1000.0 / server.cores;
-    double memory = server.memory + server.pending * settings.pendingMemoryBytes / 1000.0;
-    int max = server.max > 0 ? server.max : settings.maxProcessesPerServer;
-    int userMax = settings.maxProcessesPerUserPerServer;
+        server.cpu + server.pending * settings.get(Fixed.PENDING_CPU) / 1000.0 / server.cores;
+    double memory =
+        server.memory + server.pending * settings.get(Fixed.PENDING_MEMORY_BYTES) / 1000.0;
+    int max = server.max > 0 ? server.max : settings.get(Settings.PLACEMENT_MAX);
+    int userMax = settings.get(Settings.PLACEMENT_USER_SERVER_MAX);
     return server.state == ServerState.ONLINE
         && server.labels.containsAll(request.labels())
         && (max == 0 || server.processes < max)
         && (userMax == 0 || server.ofUser < userMax)
-        && cpu <= settings.cpuThreshold() + 1e-9
-        && memory <= settings.memoryThreshold + 1e-9;
+        && cpu <= settings.get(Settings.PLACEMENT_THRESHOLD_CPU).orElseThrow() + 1e-9
+        && memory <= settings.get(Settings.PLACEMENT_THRESHOLD_MEMORY) + 1e-9;
   }
 
   /** Smaller is better. */
-  private static double rank(Plain server, PlacementRequest request, PlacementSettings settings) {
-    switch (settings.policy()) {
+  private static double rank(Plain server, PlacementRequest request, Config settings) {
+    switch (settings.get(Settings.PLACEMENT_POLICY)) {
       case Policies.SPREAD:
         return server.processes / server.weight;
       case Policies.PACK:
@@ -130,22 +135,23 @@ public class PlacementModelTest {
       for (int i = 0; i < count; i++) {
         servers.add(server(i));
       }
-      PlacementSettings settings =
-          new PlacementSettings(
-              new TestPlacement()
-                  .with("policy", POLICIES.get(random.nextInt(POLICIES.size())))
-                  .weights(random.nextInt(3), random.nextInt(3), random.nextInt(3))
-                  .thresholds(0.85, 0.95)
-                  .with("max", limit())
-                  .with("user.max", limit() * 2)
-                  .with("user.server.max", limit()),
-              random.nextInt(300),
-              random.nextInt(50));
+      Config settings =
+          new TestPlacement()
+              .with("policy", POLICIES.get(random.nextInt(POLICIES.size())))
+              .weights(random.nextInt(3), random.nextInt(3), random.nextInt(3))
+              .thresholds(0.85, 0.95)
+              .with("max", limit())
+              .with("user.max", limit() * 2)
+              .with("user.server.max", limit())
+              .build()
+              .with(Fixed.PENDING_CPU, random.nextInt(300))
+              .with(Fixed.PENDING_MEMORY_BYTES, random.nextInt(50));
       PlacementRequest request = new PlacementRequest("sh", "bob", labels(), "b:6000", "bob");
       PlacementDecision decision = decide(settings, request, servers);
       int ofUser = servers.stream().mapToInt(server -> server.ofUser).sum();
       boolean overUserLimit =
-          settings.maxProcessesPerUser > 0 && ofUser >= settings.maxProcessesPerUser;
+          settings.get(Settings.PLACEMENT_USER_MAX) > 0
+              && ofUser >= settings.get(Settings.PLACEMENT_USER_MAX);
       List<String> expected = new ArrayList<>();
       servers.stream()
           .filter(server -> !overUserLimit && fits(server, request, settings))
@@ -172,8 +178,7 @@ public class PlacementModelTest {
   }
 
   /** Also checks that the decision does not depend on the order of the servers. */
-  private PlacementDecision decide(
-      PlacementSettings settings, PlacementRequest request, List<Plain> servers) {
+  private PlacementDecision decide(Config settings, PlacementRequest request, List<Plain> servers) {
     List<Candidate> candidates = new ArrayList<>();
     servers.forEach(server -> candidates.add(server.candidate()));
     Placement placement = new Placement(settings);
@@ -184,16 +189,13 @@ public class PlacementModelTest {
   }
 
   private static void assertOrdered(
-      List<String> ranked,
-      List<Plain> servers,
-      PlacementRequest request,
-      PlacementSettings settings) {
+      List<String> ranked, List<Plain> servers, PlacementRequest request, Config settings) {
     for (int i = 1; i < ranked.size(); i++) {
       Plain better = find(servers, ranked.get(i - 1));
       Plain worse = find(servers, ranked.get(i));
       double difference = rank(worse, request, settings) - rank(better, request, settings);
-      assertTrue(settings.policy() + " " + ranked, difference > -1e-3);
-      if (difference == 0 && settings.policy().equals(Policies.SPREAD)) {
+      assertTrue(settings.get(Settings.PLACEMENT_POLICY) + " " + ranked, difference > -1e-3);
+      if (difference == 0 && settings.get(Settings.PLACEMENT_POLICY).equals(Policies.SPREAD)) {
         assertTrue(better.id.compareTo(worse.id) < 0);
       }
     }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.interpreters.placement;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
@@ -10,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
 
@@ -43,7 +44,7 @@ public class PlacementTest {
   }
 
   private static PlacementDecision decide(
-      PlacementSettings settings, PlacementRequest request, TestServer... servers) {
+      Config settings, PlacementRequest request, TestServer... servers) {
     List<Candidate> candidates =
         List.of(servers).stream()
             .map(TestServer::build)
@@ -216,8 +217,12 @@ public class PlacementTest {
 
   @Test
   public void newProcessesCountBeforeTheyAppearInTheLoad() {
-    PlacementSettings settings =
-        new PlacementSettings(settings(Policies.LEAST_LOADED).weights(1, 0, 0), 1000, 0);
+    Config settings =
+        settings(Policies.LEAST_LOADED)
+            .weights(1, 0, 0)
+            .build()
+            .with(Fixed.PENDING_CPU, 1000)
+            .with(Fixed.PENDING_MEMORY_BYTES, 0);
     assertPlaced(
         decide(settings, ANY, idle("a:1").processes(2, 2, 0), server("b:1", 30, 0)), "b:1", "a:1");
     assertSaid(
@@ -325,32 +330,6 @@ public class PlacementTest {
         decide(settings(Policies.LEAST_LOADED), ANY, server("a:1", 5, 5), new TestServer("b:1")),
         "b:1",
         "a:1");
-  }
-
-  @Test
-  public void anUnknownPolicyIsRejected() {
-    IllegalArgumentException e =
-        assertThrows(
-            IllegalArgumentException.class, () -> new Placement(settings("random").build()));
-    assertEquals(
-        "zeppelin.cluster.placement.policy is 'random' but must be one of"
-            + " least-loaded, local-first, pack, spread, together",
-        e.getMessage());
-  }
-
-  @Test
-  public void defaults() {
-    PlacementSettings settings = new TestPlacement().build();
-    assertEquals("together", settings.policy());
-    assertEquals(1, settings.togetherThreshold, 0);
-    assertEquals(1, settings.cpuThreshold(), 0);
-    assertEquals(0.9, settings.warmCpuThreshold(), 0);
-    assertEquals(0.95, settings.memoryThreshold, 0);
-    assertEquals(0, settings.maxProcessesPerServer);
-    assertEquals(0, settings.maxProcessesPerUser);
-    assertEquals(0, settings.maxProcessesPerUserPerServer);
-    assertEquals(250, settings.pendingCpuThousandths);
-    assertEquals(256L << 20, settings.pendingMemoryBytes);
   }
 
   @Test

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters.placement;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.nio.file.Path;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Setting;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /** The settings of a test. Those that it does not set keep their defaults. */
-public final class TestPlacement implements PlacementSettings.Source {
+public final class TestPlacement {
 
-  private final Map<String, Object> values = new HashMap<>();
+  private Config config = Config.DEFAULTS;
 
   /** Sets a setting, named by the part after {@code zeppelin.cluster.placement}. */
   public TestPlacement with(String name, Object value) {
-    values.put("zeppelin.cluster.placement." + name, value);
+    String key = "zeppelin.cluster.placement." + name;
+    set(Settings.all().filter(row -> row.key().equals(key)).findFirst().orElseThrow(), value);
     return this;
   }
 
@@ -25,27 +28,11 @@ public final class TestPlacement implements PlacementSettings.Source {
     return with("threshold.cpu", cpu).with("threshold.memory", memory);
   }
 
-  public PlacementSettings build() {
-    return new PlacementSettings(this);
+  public Config build() {
+    return config;
   }
 
-  @Override
-  public String text(String name, String otherwise) {
-    return String.valueOf(values.getOrDefault(name, otherwise));
-  }
-
-  @Override
-  public double decimal(String name, double otherwise) {
-    return (Double) values.getOrDefault(name, otherwise);
-  }
-
-  @Override
-  public double threshold(String name, double otherwise) {
-    return decimal(name, otherwise);
-  }
-
-  @Override
-  public int whole(String name, int otherwise, int least) {
-    return (Integer) values.getOrDefault(name, otherwise);
+  private <T> void set(Setting<T> setting, Object value) {
+    config = config.with(setting, setting.parse(value.toString(), Path.of("")));
   }
 }

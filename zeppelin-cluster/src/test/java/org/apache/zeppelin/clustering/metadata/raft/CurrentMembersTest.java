@@ -17,8 +17,9 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Test;
 
 public class CurrentMembersTest {
@@ -31,12 +32,11 @@ public class CurrentMembersTest {
   private RaftConfiguration present;
   private final CurrentMembers membership =
       new CurrentMembers(
-          MetadataSettings.builder()
-              .serverId(A)
-              .servers(List.of(A, B))
-              .bindAddress("localhost")
-              .storageDir(Path.of("unused"))
-              .build(),
+          Config.DEFAULTS
+              .with(Settings.SERVER, A)
+              .with(Settings.ADDR, List.of(A, B))
+              .with(Settings.BIND, "localhost")
+              .with(Settings.DIR, Path.of("unused")),
           () -> present);
 
   private static List<RaftPeer> peers(String... servers) {

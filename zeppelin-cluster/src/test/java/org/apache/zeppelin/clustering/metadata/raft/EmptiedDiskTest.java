@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.junit.Rule;
 import org.junit.Test;
@@ -39,7 +41,8 @@ public class EmptiedDiskTest {
         new TestCluster(
             folder.getRoot().toPath(),
             3,
-            b -> b.attemptTimeoutMillis(1_000).requestTimeoutMillis(5_000))) {
+            b ->
+                b.with(Fixed.ATTEMPT_TIMEOUT_MS, 1_000).with(Settings.REQUEST_TIMEOUT_MS, 5_000))) {
       cluster.startAll();
       String behind = cluster.follower().serverId();
       commit(cluster.leader(), "note/before");

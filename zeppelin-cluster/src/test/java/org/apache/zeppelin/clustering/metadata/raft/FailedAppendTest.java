@@ -26,10 +26,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -43,14 +45,13 @@ public class FailedAppendTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final MetadataSettings settings =
-      MetadataSettings.builder()
-          .serverId("127.0.0.1:1")
-          .servers(List.of("127.0.0.1:1"))
-          .storageDir(Path.of("unused"))
-          .attemptTimeoutMillis(5_000)
-          .build();
-  private final RaftGroupId group = RaftOptions.groupId(settings.clusterName());
+  private final Config settings =
+      Config.DEFAULTS
+          .with(Settings.SERVER, "127.0.0.1:1")
+          .with(Settings.ADDR, List.of("127.0.0.1:1"))
+          .with(Settings.DIR, Path.of("unused"))
+          .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
+  private final RaftGroupId group = RaftOptions.groupId(settings.get(Settings.NAME));
 
   @Test
   public void aFailedAppendDoesNotAffectLaterOnes() throws Exception {

@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
@@ -44,7 +44,7 @@ public class FirstLeaderTest {
     // The other servers answer that they have no metadata, and do not start Raft.
     List<ClusterFormation> others = new ArrayList<>();
     for (String other : cluster.ids().subList(2, cluster.ids().size())) {
-      MetadataSettings settings = cluster.settings(other);
+      Config settings = cluster.settings(other);
       others.add(new ClusterFormation(settings, new RaftChannels(settings, Optional.empty())));
     }
     try {

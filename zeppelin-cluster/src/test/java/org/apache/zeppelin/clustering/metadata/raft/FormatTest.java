@@ -12,7 +12,9 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Rule;
 import org.junit.Test;
@@ -39,7 +41,10 @@ public class FormatTest {
     return new TestCluster(
         folder.getRoot().toPath(),
         3,
-        b -> b.format(installed).snapshotThreshold(THRESHOLD).maxMessageBytes(64 * 1024));
+        b ->
+            b.with(Format.ACCEPTED, installed)
+                .with(Settings.SNAPSHOT_THRESHOLD, THRESHOLD)
+                .with(Settings.MESSAGE_MAX_BYTES, 64 * 1024));
   }
 
   private RaftMetadata start(TestCluster cluster, String server, int understood) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.junit.Rule;
@@ -60,7 +61,8 @@ public class FullDiskTest {
 
   private void assertLeaves(boolean leader) throws Exception {
     try (TestCluster cluster =
-        new TestCluster(folder.getRoot().toPath(), 3, b -> b.maxMessageBytes(64 * 1024))) {
+        new TestCluster(
+            folder.getRoot().toPath(), 3, b -> b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024))) {
       cluster.startAll();
       RaftMetadata full = leader ? cluster.leader() : cluster.follower();
       RaftMetadata other = leader ? cluster.follower() : cluster.leader();

@@ -15,10 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Members;
-import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.After;
 import org.junit.Before;
@@ -45,7 +45,9 @@ public class ListedServersTest {
         new TestCluster(
             folder.getRoot().toPath(),
             2,
-            each -> each.servers(List.of(first)).membersFile(Optional.of(new MembersFile(file))));
+            each ->
+                each.with(Settings.ADDR, List.of(first))
+                    .with(Settings.MEMBERS_FILE, Optional.of(file)));
     first = cluster.ids().get(0);
     later = cluster.ids().get(1);
     list(first, later);

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertEquals;
 
 import java.nio.file.Path;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.junit.Rule;
 import org.junit.Test;
@@ -26,7 +27,9 @@ public class LostEntriesTest {
         new TestCluster(
             folder.newFolder().toPath(),
             3,
-            b -> b.electionTimeoutMinMillis(2_000).electionTimeoutMaxMillis(3_000))) {
+            b ->
+                b.with(Settings.ELECTION_TIMEOUT_MIN_MS, 2_000)
+                    .with(Settings.ELECTION_TIMEOUT_MAX_MS, 3_000))) {
       cluster.startAll();
       String id = cluster.follower().serverId();
       Path home = cluster.home(id);

@@ -11,10 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Test;
 
 public class MembershipMonitorTest {
@@ -22,12 +23,11 @@ public class MembershipMonitorTest {
   private static final String SELF = "a:1";
   private static final long COMMITTED = 20;
 
-  private final MetadataSettings settings =
-      MetadataSettings.builder()
-          .serverId(SELF)
-          .servers(List.of(SELF, "b:1", "c:1"))
-          .storageDir(Path.of("nowhere"))
-          .build();
+  private final Config settings =
+      Config.DEFAULTS
+          .with(Settings.SERVER, SELF)
+          .with(Settings.ADDR, List.of(SELF, "b:1", "c:1"))
+          .with(Settings.DIR, Path.of("nowhere"));
 
   private ClusterIdentity own = ClusterIdentity.NONE;
   private int ended;

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Test;
 
 public class PeerClientTest {
@@ -43,12 +44,11 @@ public class PeerClientTest {
               }
               return true;
             });
-    MetadataSettings settings =
-        MetadataSettings.builder()
-            .serverId("localhost:3")
-            .servers(List.of(PAUSED, ALIVE, "localhost:3"))
-            .storageDir(Path.of("unused"))
-            .build();
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.SERVER, "localhost:3")
+            .with(Settings.ADDR, List.of(PAUSED, ALIVE, "localhost:3"))
+            .with(Settings.DIR, Path.of("unused"));
     PeerClient peers =
         new PeerClient(
             settings,

@@ -23,8 +23,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.RecordingListener;
@@ -186,7 +188,8 @@ public class RaftMetadataTest {
   @Test
   public void invalidAndTooLongCommandsAreRejected() throws Exception {
     try (TestCluster cluster =
-        new TestCluster(folder.getRoot().toPath(), 1, b -> b.maxMessageBytes(64 * 1024))
+        new TestCluster(
+                folder.getRoot().toPath(), 1, b -> b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024))
             .startAll()) {
       RaftMetadata server = cluster.leader();
       for (Command command :
@@ -228,7 +231,8 @@ public class RaftMetadataTest {
   @Test
   public void listenersGetTheLogFromAListenerAppender() throws Exception {
     try (TestCluster cluster =
-        new TestCluster(folder.getRoot().toPath(), 2, builder -> builder.maxVoters(1)).startAll()) {
+        new TestCluster(folder.getRoot().toPath(), 2, builder -> builder.with(Membership.VOTERS, 1))
+            .startAll()) {
       cluster.leader();
       Await.until(
           "a thread of a ListenerAppender",

@@ -20,13 +20,15 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
 import org.apache.zeppelin.clustering.fuzz.Recorder;
 import org.apache.zeppelin.clustering.fuzz.Wire;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -80,7 +82,7 @@ public class RaftPortFuzzTest {
       cluster.startAll();
       String server = cluster.leader().serverId();
       RaftPeerId peer = RaftOptions.peerId(server);
-      RaftGroupId group = RaftOptions.groupId(settings().clusterName());
+      RaftGroupId group = RaftOptions.groupId(settings().get(Settings.NAME));
       ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
       RaftClientRequest.Builder request =
           RaftClientRequest.newBuilder()
@@ -96,13 +98,12 @@ public class RaftPortFuzzTest {
     }
   }
 
-  private static MetadataSettings settings() {
-    return MetadataSettings.builder()
-        .serverId("127.0.0.1:1")
-        .servers(List.of("127.0.0.1:1"))
-        .storageDir(Path.of("unused"))
-        .attemptTimeoutMillis(5_000)
-        .build();
+  private static Config settings() {
+    return Config.DEFAULTS
+        .with(Settings.SERVER, "127.0.0.1:1")
+        .with(Settings.ADDR, List.of("127.0.0.1:1"))
+        .with(Settings.DIR, Path.of("unused"))
+        .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
   }
 
   private static byte[] said(String server, RaftClientRequest request) throws Exception {

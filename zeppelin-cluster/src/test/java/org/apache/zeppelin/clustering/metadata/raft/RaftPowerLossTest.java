@@ -9,9 +9,10 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PowerLossDisk;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -48,12 +49,11 @@ public class RaftPowerLossTest {
   /** Otherwise it could vote, although its disk may have been emptied. */
   @Test
   public void aServerThatJoinsStillDoesSoAfterAPowerLoss() throws Exception {
-    MetadataSettings settings =
-        MetadataSettings.builder()
-            .serverId("a:1")
-            .servers(List.of("a:1", "b:1"))
-            .storageDir(power.root().resolve("metadata"))
-            .build();
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.SERVER, "a:1")
+            .with(Settings.ADDR, List.of("a:1", "b:1"))
+            .with(Settings.DIR, power.root().resolve("metadata"));
     StorageDirectory storage =
         new StorageDirectory(settings, RaftOptions.groupId("zeppelin"), new DurableFiles());
     storage.markJoining();

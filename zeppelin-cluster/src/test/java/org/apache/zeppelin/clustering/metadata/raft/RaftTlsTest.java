@@ -35,11 +35,13 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
@@ -95,14 +97,13 @@ public class RaftTlsTest {
     private final ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
 
     Caller(List<String> servers, Optional<ClusterTls> tls) {
-      MetadataSettings settings =
-          MetadataSettings.builder()
-              .serverId("127.0.0.1:1")
-              .servers(List.of("127.0.0.1:1"))
-              .storageDir(Path.of("unused"))
-              .attemptTimeoutMillis(5_000)
-              .build();
-      this.group = RaftOptions.groupId(settings.clusterName());
+      Config settings =
+          Config.DEFAULTS
+              .with(Settings.SERVER, "127.0.0.1:1")
+              .with(Settings.ADDR, List.of("127.0.0.1:1"))
+              .with(Settings.DIR, Path.of("unused"))
+              .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
+      this.group = RaftOptions.groupId(settings.get(Settings.NAME));
       this.rpc = new RaftChannels(settings, tls).client(Membership.of(servers, List.of()));
     }
 

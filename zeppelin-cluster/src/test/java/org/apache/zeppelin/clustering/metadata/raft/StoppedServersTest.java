@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -96,7 +98,9 @@ public class StoppedServersTest {
                 folder.getRoot().toPath(),
                 3,
                 settings ->
-                    settings.electionTimeoutMinMillis(12_000).electionTimeoutMaxMillis(13_000))
+                    settings
+                        .with(Settings.ELECTION_TIMEOUT_MIN_MS, 12_000)
+                        .with(Settings.ELECTION_TIMEOUT_MAX_MS, 13_000))
             .startAll()) {
       RaftMetadata leader = cluster.leader();
       RaftMetadata follower = cluster.follower();
@@ -117,7 +121,10 @@ public class StoppedServersTest {
         new TestCluster(
                 folder.getRoot().toPath(),
                 3,
-                builder -> builder.requestTimeoutMillis(3_000).attemptTimeoutMillis(1_000))
+                builder ->
+                    builder
+                        .with(Settings.REQUEST_TIMEOUT_MS, 3_000)
+                        .with(Fixed.ATTEMPT_TIMEOUT_MS, 1_000))
             .startAll()) {
       RaftMetadata survivor = cluster.follower();
       commit(survivor, put("note/a", "before"));
@@ -153,7 +160,9 @@ public class StoppedServersTest {
   public void closingFailsWaitingRequests() throws Exception {
     try (TestCluster cluster =
         new TestCluster(
-                folder.getRoot().toPath(), 2, builder -> builder.requestTimeoutMillis(3_600_000))
+                folder.getRoot().toPath(),
+                2,
+                builder -> builder.with(Settings.REQUEST_TIMEOUT_MS, 3_600_000))
             .startAll()) {
       RaftMetadata left = cluster.follower();
       String other =

@@ -11,8 +11,9 @@ import static org.mockito.Mockito.verify;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -26,12 +27,11 @@ public class StorageDirectoryTest {
 
   @Before
   public void vote() throws IOException {
-    MetadataSettings settings =
-        MetadataSettings.builder()
-            .serverId("a:1")
-            .servers(List.of("a:1", "b:1"))
-            .storageDir(folder.getRoot().toPath())
-            .build();
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.SERVER, "a:1")
+            .with(Settings.ADDR, List.of("a:1", "b:1"))
+            .with(Settings.DIR, folder.getRoot().toPath());
     storage = new StorageDirectory(settings, RaftOptions.groupId("zeppelin"), disk);
     Files.createDirectories(storage.logDir());
     vote(1);

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Rule;
 import org.junit.rules.TemporaryFolder;
@@ -23,7 +24,9 @@ public abstract class StorageServers {
     return new TestCluster(
         folder.getRoot().toPath(),
         servers,
-        b -> b.snapshotThreshold(snapshotThreshold).maxMessageBytes(64 * 1024));
+        b ->
+            b.with(Settings.SNAPSHOT_THRESHOLD, snapshotThreshold)
+                .with(Settings.MESSAGE_MAX_BYTES, 64 * 1024));
   }
 
   static MetadataException assertDoesNotStart(TestCluster cluster, String... parts) {

@@ -14,10 +14,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.ports.FreePorts;
@@ -28,7 +29,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 final class TestCluster implements AutoCloseable {
 
   private final Path directory;
-  private final UnaryOperator<MetadataSettings.Builder> settings;
+  private final UnaryOperator<Config> settings;
   private final Optional<ClusterTls> tls;
   private final List<String> ids;
   private final Map<String, List<String>> settingOf;
@@ -44,19 +45,14 @@ final class TestCluster implements AutoCloseable {
     this(directory, servers, UnaryOperator.identity());
   }
 
-  TestCluster(Path directory, int servers, UnaryOperator<MetadataSettings.Builder> settings)
-      throws IOException {
+  TestCluster(Path directory, int servers, UnaryOperator<Config> settings) throws IOException {
     this(directory, servers, settings, Optional.empty());
   }
 
   /**
    * @param tls used by all servers; the caller closes it
    */
-  TestCluster(
-      Path directory,
-      int servers,
-      UnaryOperator<MetadataSettings.Builder> settings,
-      Optional<ClusterTls> tls)
+  TestCluster(Path directory, int servers, UnaryOperator<Config> settings, Optional<ClusterTls> tls)
       throws IOException {
     this.directory = directory;
     this.settings = settings;
@@ -160,17 +156,16 @@ final class TestCluster implements AutoCloseable {
     return new MetadataServer(settings(id), tls);
   }
 
-  MetadataSettings settings(String id) {
-    return settings
-        .apply(
-            MetadataSettings.builder()
-                .serverId(id)
-                .servers(settingOf.getOrDefault(id, ids))
-                .electionTimeoutMinMillis(300)
-                .electionTimeoutMaxMillis(600)
-                .requestTimeoutMillis(50_000)
-                .storageDir(home(id)))
-        .build();
+  Config settings(String id) {
+    return settings.apply(
+        Config.DEFAULTS
+            .with(Settings.BIND, "127.0.0.1")
+            .with(Settings.SERVER, id)
+            .with(Settings.ADDR, settingOf.getOrDefault(id, ids))
+            .with(Settings.ELECTION_TIMEOUT_MIN_MS, 300)
+            .with(Settings.ELECTION_TIMEOUT_MAX_MS, 600)
+            .with(Settings.REQUEST_TIMEOUT_MS, 50_000)
+            .with(Settings.DIR, home(id)));
   }
 
   void stop(String id) {

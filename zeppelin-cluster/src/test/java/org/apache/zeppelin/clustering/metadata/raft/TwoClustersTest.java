@@ -23,11 +23,12 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
@@ -186,15 +187,15 @@ public class TwoClustersTest {
     }
   }
 
-  private static boolean isAnswered(MetadataSettings server, ClientId client) {
+  private static boolean isAnswered(Config server, ClientId client) {
     try (RaftClientRpc rpc =
         new RaftChannels(server, Optional.empty())
-            .client(Membership.of(List.of(server.serverId()), List.of()), 60_000)) {
+            .client(Membership.of(List.of(server.get(Settings.SERVER)), List.of()), 60_000)) {
       rpc.sendRequest(
           RaftClientRequest.newBuilder()
               .setClientId(client)
-              .setServerId(RaftOptions.peerId(server.serverId()))
-              .setGroupId(RaftOptions.groupId(server.clusterName()))
+              .setServerId(RaftOptions.peerId(server.get(Settings.SERVER)))
+              .setGroupId(RaftOptions.groupId(server.get(Settings.NAME)))
               .setCallId(1)
               .setMessage(Message.valueOf("nonsense"))
               .setType(RaftClientRequest.writeRequestType())
@@ -218,7 +219,7 @@ public class TwoClustersTest {
               .getMessage();
       assertTrue(reason, reason.contains("another cluster (identity " + other + ", here " + own));
 
-      MetadataSettings settings = ours.settings(ours.ids().get(0));
+      Config settings = ours.settings(ours.ids().get(0));
       assertTrue(isAnswered(settings, IdentityGuard.mark(ClientId.randomId(), own)));
       assertFalse(isAnswered(settings, IdentityGuard.mark(ClientId.randomId(), other)));
       assertFalse("an earlier release", isAnswered(settings, ClientId.randomId()));

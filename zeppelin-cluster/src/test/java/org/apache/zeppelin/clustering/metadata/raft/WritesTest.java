@@ -26,8 +26,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
@@ -64,11 +65,10 @@ public class WritesTest {
   private final ScheduledExecutorService clock = mock(ScheduledExecutorService.class);
   private final Writes writes =
       new Writes(
-          MetadataSettings.builder()
-              .serverId("localhost:1")
-              .servers(List.of("localhost:1"))
-              .storageDir(Path.of("unused"))
-              .build(),
+          Config.DEFAULTS
+              .with(Settings.SERVER, "localhost:1")
+              .with(Settings.ADDR, List.of("localhost:1"))
+              .with(Settings.DIR, Path.of("unused")),
           router,
           clock,
           2);

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataSettings;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.RequestIds;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -55,14 +56,13 @@ public class RetryQueueTest {
   private RetryQueue queue = queue(3, 1_000_000);
 
   private RetryQueue queue(int maxEntries, long maxBytes) {
-    MetadataSettings settings =
-        MetadataSettings.builder()
-            .serverId("a:1")
-            .servers(List.of("a:1"))
-            .storageDir(Path.of("unused"))
-            .retryQueueMaxEntries(maxEntries)
-            .retryQueueMaxBytes(maxBytes)
-            .build();
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.SERVER, "a:1")
+            .with(Settings.ADDR, List.of("a:1"))
+            .with(Settings.DIR, Path.of("unused"))
+            .with(Settings.RETRY_MAX_ENTRIES, maxEntries)
+            .with(Settings.RETRY_MAX_BYTES, maxBytes);
     return new RetryQueue(settings, this::commit, new ScheduledThreadPoolExecutor(1));
   }
 

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserTexts;
@@ -104,7 +107,14 @@ public class BrowserOutboxTest {
         peers,
         () -> true,
         this::execute,
-        new NoteSettings(1_000, 1_000, 1_000, 1_000, 1, 1_000, Long.MAX_VALUE),
+        Config.DEFAULTS
+            .with(Fixed.USER_WAIT_MS, 1_000)
+            .with(Fixed.HANDLING_MS, 1_000)
+            .with(Fixed.NOTE_CALL_MS, 1_000)
+            .with(Fixed.WAITING_TEXTS_MAX, 1_000)
+            .with(Settings.RPC_THREADS_MAX, 8)
+            .with(Settings.NOTE_IDLE_MS, 1_000)
+            .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
         sentence -> "error: " + sentence);
   }
 

@@ -17,6 +17,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
@@ -87,7 +90,11 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
             this,
             this::rest,
             (key, commands) -> node.metadata.commit(commands),
-            new NoteSettings(30_000, 2_000, 4_000, 1_000, 64, 300_000, Long.MAX_VALUE),
+            Config.DEFAULTS
+                .with(Fixed.USER_WAIT_MS, 30_000)
+                .with(Fixed.WAITING_TEXTS_MAX, 1_000)
+                .with(Settings.RPC_THREADS_MAX, 512)
+                .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
             release,
             System::nanoTime);
     node.serve(calls(notes.rpc()));

@@ -9,6 +9,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -36,7 +39,14 @@ public class RemoteBrowsersTest {
           Mockito.mock(Peers.class),
           factory,
           threads,
-          new NoteSettings(1_000, 60_000, 1_000, 1_000, 1, 1_000, Long.MAX_VALUE));
+          Config.DEFAULTS
+              .with(Fixed.USER_WAIT_MS, 1_000)
+              .with(Fixed.HANDLING_MS, 60_000)
+              .with(Fixed.NOTE_CALL_MS, 1_000)
+              .with(Fixed.WAITING_TEXTS_MAX, 1_000)
+              .with(Settings.RPC_THREADS_MAX, 8)
+              .with(Settings.NOTE_IDLE_MS, 1_000)
+              .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE));
 
   @Before
   public void openSession() {

@@ -27,6 +27,8 @@ import org.apache.log4j.AppenderSkeleton;
 import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
 import org.apache.log4j.spi.LoggingEvent;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.junit.After;
 import org.junit.Before;
@@ -113,15 +115,15 @@ public class WebhookTest {
             "http://ann:s3cret@127.0.0.1:" + receiver.getAddress().getPort() + "/s3cret?t=s3cret");
     webhook =
         new Webhook(
-            new WebhookSettings(
-                url,
-                Set.of(Run.Outcome.FAILED, Run.Outcome.OVERDUE),
-                Set.of(Run.Trigger.SCHEDULE),
-                timeoutMillis,
-                1,
-                ATTEMPTS,
-                QUEUE),
-            "east",
+            Config.DEFAULTS
+                .with(Settings.NAME, "east")
+                .with(Settings.RUNS_WEBHOOK_OUTCOMES, Set.of("failed", "overdue"))
+                .with(Settings.RUNS_WEBHOOK_TRIGGERS, Set.of("schedule"))
+                .with(Settings.RUNS_WEBHOOK_TIMEOUT_MS, Math.toIntExact(timeoutMillis))
+                .with(Settings.RUNS_WEBHOOK_RETRY_MS, 1)
+                .with(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX, ATTEMPTS)
+                .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, QUEUE),
+            url,
             id -> Optional.of("/" + TEXT));
     runs.addListener(webhook::report);
   }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -31,7 +33,9 @@ public class BackupScheduleTest {
 
   private BackupSchedule schedule() {
     return new BackupSchedule(
-        new BackupSchedule.Settings(folder.getRoot().toPath(), HOUR, 2),
+        Config.DEFAULTS
+            .with(Settings.BACKUP_DIR, Optional.of(folder.getRoot().toPath()))
+            .with(Settings.BACKUP_INTERVAL_MS, HOUR),
         () -> Optional.of("server"),
         () -> now);
   }

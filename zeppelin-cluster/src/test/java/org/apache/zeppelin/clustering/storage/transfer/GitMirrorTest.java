@@ -34,6 +34,8 @@ import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPInputStream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -159,9 +161,16 @@ public class GitMirrorTest {
   }
 
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
-    MirrorSettings settings =
-        new MirrorSettings(
-            url, "notes", "ann", "bot@example.org", password, Optional.empty(), 1_000, waitMillis);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.MIRROR_URL, url)
+            .with(Settings.MIRROR_BRANCH, "notes")
+            .with(Settings.MIRROR_USER, "ann")
+            .with(Settings.MIRROR_EMAIL, "bot@example.org")
+            .with(Settings.MIRROR_PASSWORD_FILE, password)
+            .with(Settings.MIRROR_SSH_CONFIG_FILE, Optional.empty())
+            .with(Settings.MIRROR_INTERVAL_MS, 1_000)
+            .with(Settings.MIRROR_TIMEOUT_MS, waitMillis);
     clone = folder.newFolder().toPath();
     branch = new MirrorBranch(settings, clone, () -> freeBytes.getAsLong());
     return new GitMirror(notes.metadata, source, branch, () -> nowMillis);

@@ -5,14 +5,20 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.junit.Test;
 
 public class ClusterAddressTest {
 
   private static ClusterAddress parse(String addr, String server) {
-    return ClusterAddress.parse(
-        addr, server, name -> !name.startsWith("nowhere"), name -> name.startsWith("here"));
+    return ClusterAddress.of(
+        Settings.ADDR.parse(addr, Path.of("")),
+        server,
+        name -> !name.startsWith("nowhere"),
+        name -> name.startsWith("here"));
   }
 
   private static void refused(String addr, String server, String... words) {
@@ -67,7 +73,7 @@ public class ClusterAddressTest {
 
   @Test
   public void rejectsInvalidSettings() {
-    refused("here:6000,,b:6000", "", "zeppelin.cluster.addr=", "empty entry");
+    refused(",", "", "zeppelin.cluster.addr=", "host:port");
     refused("here:6000,b:1,b:1", "", "'b:1' is listed twice", "list each server once");
     refused("here", "", "'here' has no port", "here:6000");
     refused("here:x", "", "'x' in 'here:x' is not a port");

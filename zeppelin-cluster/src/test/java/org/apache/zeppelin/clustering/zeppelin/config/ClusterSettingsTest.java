@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -14,6 +13,9 @@ import static org.mockito.Mockito.when;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Before;
 import org.junit.Test;
@@ -46,9 +48,9 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(9, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(9, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
     set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(8, ClusterSettings.read(configuration).metadata().format());
+    assertEquals(8, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
   }
 
   @Test
@@ -58,7 +60,7 @@ public class ClusterSettingsTest {
     set("zeppelin.cluster.members.file", "members");
     ClusterSettings settings = ClusterSettings.read(configuration);
     assertEquals("localhost:6001", settings.self());
-    assertEquals(List.of("localhost:6000"), settings.metadata().servers());
+    assertEquals(List.of("localhost:6000"), settings.config().get(Settings.ADDR));
   }
 
   private Optional<Path> sharedDirectory(String storage, String directory) {
@@ -73,9 +75,7 @@ public class ClusterSettingsTest {
     assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "my%20notes"));
     assertEquals(notes, sharedDirectory("*GitNotebookRepo, *S3NotebookRepo", "my notes"));
     assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "file:///zeppelin/my%20notes"));
-    assertTrue(ClusterSettings.read(configuration).directoryIsFirst());
     assertEquals(notes, sharedDirectory("*S3NotebookRepo, *GitNotebookRepo", "my notes"));
-    assertFalse(ClusterSettings.read(configuration).directoryIsFirst());
     assertEquals(Optional.empty(), sharedDirectory("*S3NotebookRepo,", "notes"));
     assertEquals(Optional.empty(), sharedDirectory("*VFSNotebookRepo", "sftp://host/notes"));
     assertEquals("own storage", Optional.empty(), sharedDirectory("*GitNotebookRepo", "notes"));

@@ -4,25 +4,22 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
 import java.util.List;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import java.util.Map;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.junit.Test;
 
 /** Which URLs the Git mirror accepts. */
 public class MirrorReaderTest {
 
   private static boolean read(String url, boolean own) {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getString(anyString(), anyString(), any()))
-        .thenAnswer(
-            call -> call.<String>getArgument(1).endsWith(".url") ? url : call.getArgument(2));
-    return MirrorReader.read(new SettingReader(configuration), Path.of("/"), own).isPresent();
+    Config settings = TestConfig.read(Map.of(Settings.MIRROR_URL.key(), url));
+    SettingRules.check(settings, own);
+    return !settings.get(Settings.MIRROR_URL).isEmpty();
   }
 
   @Test

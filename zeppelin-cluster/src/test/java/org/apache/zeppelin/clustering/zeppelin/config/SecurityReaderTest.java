@@ -5,22 +5,20 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.security.SecuritySettings.Kind;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Test;
 
 public class SecurityReaderTest {
 
-  private static final String SECRET = SecuritySettings.SECRET_FILE;
+  private static final String SECRET = Settings.SECRET_FILE.key();
   private static final List<String> HERE = List.of("127.0.0.1:6000", "localhost:6001");
   private static final List<String> OUTSIDE = List.of("10.0.0.1:6000");
 
@@ -29,14 +27,11 @@ public class SecurityReaderTest {
     for (int i = 0; i < namesAndValues.length; i += 2) {
       values.put(namesAndValues[i], namesAndValues[i + 1]);
     }
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getString(anyString(), anyString(), anyString()))
-        .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
-    return new SecurityReader(new SettingReader(configuration), Path.of("/home"));
+    return new SecurityReader(TestConfig.read(values));
   }
 
   private static Kind kind(String... namesAndValues) {
-    return reader(namesAndValues).read("zeppelin", "host1").kind();
+    return reader(namesAndValues).read("host1").kind();
   }
 
   private static String refusal(String... namesAndValues) {
@@ -50,29 +45,28 @@ public class SecurityReaderTest {
     assertEquals(
         Kind.TLS,
         kind(
-            SecuritySettings.TLS_CERTIFICATE, "a",
-            SecuritySettings.TLS_KEY, "b",
-            SecuritySettings.TLS_AUTHORITY, "c"));
+            Settings.TLS_CERTIFICATE.key(), "a",
+            Settings.TLS_KEY.key(), "b",
+            Settings.TLS_AUTHORITY.key(), "c"));
     assertEquals(
         Kind.TLS,
         kind(
-            SecuritySettings.TLS_KEY_STORE, "a",
-            SecuritySettings.TLS_TRUST_STORE, "b",
-            SecuritySettings.TLS_PASSWORD_FILE, "c"));
+            Settings.TLS_KEYSTORE.key(), "a",
+            Settings.TLS_TRUSTSTORE.key(), "b",
+            Settings.TLS_PASSWORD_FILE.key(), "c"));
   }
 
   @Test
   public void incompleteTlsSettingsAreRejected() {
-    String half = refusal(SecuritySettings.TLS_CERTIFICATE, "a", SecuritySettings.TLS_KEY, "b");
-    assertTrue(half, half.startsWith(SecuritySettings.TLS_AUTHORITY + "="));
-    String stores =
-        refusal(SecuritySettings.TLS_KEY_STORE, "a", SecuritySettings.TLS_TRUST_STORE, "b");
-    assertTrue(stores, stores.startsWith(SecuritySettings.TLS_PASSWORD_FILE + "="));
+    String half = refusal(Settings.TLS_CERTIFICATE.key(), "a", Settings.TLS_KEY.key(), "b");
+    assertTrue(half, half.startsWith(Settings.TLS_AUTHORITY.key() + "="));
+    String stores = refusal(Settings.TLS_KEYSTORE.key(), "a", Settings.TLS_TRUSTSTORE.key(), "b");
+    assertTrue(stores, stores.startsWith(Settings.TLS_PASSWORD_FILE.key() + "="));
   }
 
   @Test
   public void secretTogetherWithTlsIsRejected() {
-    String two = refusal(SECRET, "s", SecuritySettings.TLS_KEY, "b");
+    String two = refusal(SECRET, "s", Settings.TLS_KEY.key(), "b");
     assertTrue(two, two.contains("keep one of"));
   }
 
@@ -97,14 +91,14 @@ public class SecurityReaderTest {
     assertThrows(
         InvalidSettingException.class,
         () -> reader().insecure(SecuritySettings.none(), "127.0.0.1", OUTSIDE));
-    SecurityReader wanted = reader(SecuritySettings.INSECURE, "true");
+    SecurityReader wanted = reader(Settings.INSECURE.key(), "true");
     assertTrue(wanted.insecure(SecuritySettings.none(), "10.0.0.1", OUTSIDE));
     SecurityReader guarded = reader(SECRET, "conf/secret");
-    assertFalse(guarded.insecure(guarded.read("zeppelin", "h"), "10.0.0.1", OUTSIDE));
+    assertFalse(guarded.insecure(guarded.read("h"), "10.0.0.1", OUTSIDE));
     assertThrows(
         InvalidSettingException.class,
         () ->
-            reader(SecuritySettings.INSECURE, "yes")
+            reader(Settings.INSECURE.key(), "maybe")
                 .insecure(SecuritySettings.none(), "127.0.0.1", HERE));
   }
 }

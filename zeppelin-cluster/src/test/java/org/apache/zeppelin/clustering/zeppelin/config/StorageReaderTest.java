@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.storage.StorageSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Rule;
 import org.junit.Test;
@@ -30,15 +32,19 @@ public class StorageReaderTest {
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
   private boolean own(Map<String, String> values) {
-    return read(values).own();
+    return read(values).get(Settings.NOTES_STORAGE).equals("own");
   }
 
-  private StorageSettings read(Map<String, String> values) {
+  private Config read(Map<String, String> values) {
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    when(configuration.getAbsoluteDir(anyString())).thenReturn(home.getRoot().toString());
     when(configuration.getString(anyString(), anyString(), anyString()))
-        .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
-    SettingReader reader = new SettingReader(configuration);
-    return StorageReader.read(reader, home.getRoot().toPath(), ConnectionReader.limits(reader));
+        .thenAnswer(
+            call ->
+                call.getArgument(1).equals(Settings.ADDR.key())
+                    ? "localhost:6000"
+                    : values.getOrDefault(call.getArgument(1), call.getArgument(2)));
+    return ClusterSettings.read(configuration).config();
   }
 
   @Test
@@ -133,7 +139,7 @@ public class StorageReaderTest {
 
   @Test
   public void eachStorageHasItsOwnFormatOfTheMetadata() {
-    assertEquals(8, StorageReader.format(false));
-    assertEquals(Format.UNDERSTOOD, StorageReader.format(true));
+    assertEquals(8, StorageChoice.format(false));
+    assertEquals(Format.UNDERSTOOD, StorageChoice.format(true));
   }
 }

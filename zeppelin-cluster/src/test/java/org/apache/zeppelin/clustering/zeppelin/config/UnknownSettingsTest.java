@@ -2,17 +2,12 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import static org.junit.Assert.assertEquals;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.clustering.config.Setting;
 import org.junit.Test;
 
 /** Tests the warnings for misspelled and former settings. */
@@ -20,22 +15,8 @@ public class UnknownSettingsTest {
 
   private static final String FRAME = "zeppelin.cluster.rpc.frame.max.bytes";
 
-  private final Set<String> known = known();
-
-  private static Set<String> known() {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getAbsoluteDir(anyString())).thenReturn("/zeppelin");
-    when(configuration.getString(anyString(), anyString(), any()))
-        .thenAnswer(
-            call ->
-                call.getArgument(1).equals("zeppelin.cluster.addr")
-                    ? "localhost:6000"
-                    : call.getArgument(2));
-    return ClusterSettings.read(configuration).names();
-  }
-
   private List<String> warnings(String... given) {
-    return UnknownSettings.warnings(List.of(given), known);
+    return UnknownSettings.warnings(List.of(given));
   }
 
   /** The file has the settings of all released commits. */
@@ -46,7 +27,7 @@ public class UnknownSettingsTest {
         List.of(
             FRAME
                 + " has no effect any more. Its successor is zeppelin.cluster.rpc.call.max.bytes"),
-        UnknownSettings.warnings(released, known));
+        UnknownSettings.warnings(released));
   }
 
   @Test
@@ -66,7 +47,7 @@ public class UnknownSettingsTest {
                 + " ZEPPELIN_CLUSTER_ADDR",
             "ZEPPELIN_CLUSTER_RPC_FRAME_MAX_BYTES has no effect any more. Its successor is"
                 + " ZEPPELIN_CLUSTER_RPC_CALL_MAX_BYTES"),
-        warnings("ZEPPELIN_CLUSTER_ADR", SettingReader.variable(FRAME)));
+        warnings("ZEPPELIN_CLUSTER_ADR", Setting.variable(FRAME)));
   }
 
   @Test

@@ -5,20 +5,24 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.report.WebhookSettings;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.clustering.runs.report.RunJson;
+import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -39,12 +43,12 @@ public class WebhookReaderTest {
     set("url.file", "hook");
   }
 
-  private Optional<WebhookSettings> read() {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getString(anyString(), anyString(), any()))
-        .thenAnswer(
-            call -> settings.getOrDefault(call.<String>getArgument(1), call.getArgument(2)));
-    return WebhookReader.read(new SettingReader(configuration), home.getRoot().toPath());
+  private Config config() {
+    return TestConfig.read(settings, home.getRoot().toPath());
+  }
+
+  private Optional<URI> read() {
+    return config().get(Settings.RUNS_WEBHOOK_URL_FILE).map(Webhook::readUrl);
   }
 
   private void assertRefused(String reason) {
@@ -54,9 +58,8 @@ public class WebhookReaderTest {
   }
 
   private boolean selects(Run.Trigger trigger, Run.Outcome outcome) {
-    return read()
-        .orElseThrow()
-        .selects(Run.builder("r", "A").trigger(trigger).outcome(outcome).build());
+    return Webhook.selects(
+        config(), Run.builder("r", "A").trigger(trigger).outcome(outcome).build());
   }
 
   @Test
@@ -99,7 +102,17 @@ public class WebhookReaderTest {
     assertRefused("cannot be read");
     for (String outcomes : List.of("failed,lost", "running", ",")) {
       set("outcomes", outcomes);
-      assertRefused("cancelled,failed,missed,overdue,skipped,succeeded,waiting");
+      assertRefused(words(EnumSet.complementOf(EnumSet.of(Run.Outcome.RUNNING))));
     }
+  }
+
+  @Test
+  public void everyTriggerCanBeSelected() {
+    set("triggers", "none");
+    assertRefused(words(EnumSet.allOf(Run.Trigger.class)));
+  }
+
+  private static String words(Set<? extends Enum<?>> all) {
+    return all.stream().map(RunJson::word).sorted().collect(Collectors.joining(","));
   }
 }

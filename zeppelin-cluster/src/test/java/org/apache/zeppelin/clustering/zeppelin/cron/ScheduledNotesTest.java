@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -64,8 +66,8 @@ public class ScheduledNotesTest {
   @Before
   public void up() throws IOException, SchedulerException {
     when(services.servers().id()).thenReturn("host1:6000");
-    when(services.settings().cronRuns()).thenReturn(1);
-    when(services.settings().adminRole()).thenReturn("admin");
+    when(services.config()).thenReturn(Config.DEFAULTS.with(Settings.CRON_RUNS_MAX, 1));
+
     when(services.settings().zeppelin().getShiroPath()).thenReturn("shiro.ini");
     when(writes.submit(anyString(), any()))
         .thenReturn(CompletableFuture.completedFuture(new Result()));

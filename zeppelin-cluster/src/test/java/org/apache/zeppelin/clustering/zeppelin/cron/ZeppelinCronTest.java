@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.function.Function;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -79,6 +80,7 @@ public class ZeppelinCronTest {
                 new Entry()
                     .setValue(EntryValue.permission(new PermissionEntry().setReaders(names))));
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     MetadataView view = services.metadata().local();
     doAnswer(call -> entry.map(call.<Function<Entry, Object>>getArgument(1)))
         .when(view)
@@ -133,6 +135,7 @@ public class ZeppelinCronTest {
   @Test
   public void aTimeThatPassesAgainRunsWithAWarningUnlessTheHistoryHasIt() throws Exception {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     MetadataView view = services.metadata().local();
     Entry healed = new Entry().setValue(EntryValue.firing(new FiringEntry(0, List.of(900_000L))));
     doReturn(Optional.of(healed)).when(view).get(Keys.firing("again"));

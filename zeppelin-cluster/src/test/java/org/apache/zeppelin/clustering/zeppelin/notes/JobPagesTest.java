@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -81,6 +82,7 @@ public class JobPagesTest {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
     metadata.setOwners("kept", "ann");
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     when(services.settings().zeppelin().isJobManagerEnabled()).thenReturn(true);
     when(services.metadata()).thenReturn(metadata);
     NoteManager notes = mock(NoteManager.class);
@@ -110,6 +112,7 @@ public class JobPagesTest {
   @Test
   public void listReadsOnlyNotesThatTheUserOwns() throws IOException {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     when(services.settings().zeppelin().isJobManagerEnabled()).thenReturn(true);
     when(services.metadata().local()).thenReturn(mock(MetadataView.class));
     NoteManager notes = mock(NoteManager.class);

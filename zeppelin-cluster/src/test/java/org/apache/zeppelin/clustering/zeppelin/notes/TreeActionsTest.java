@@ -30,6 +30,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -40,7 +43,6 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.notes.forwarding.NoteSettings;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -118,7 +120,13 @@ public class TreeActionsTest {
             mock(RemoteBrowser.Factory.class),
             call -> null,
             retrying,
-            new NoteSettings(4_000, 4_000, 4_000, 100, 10, 600_000, Long.MAX_VALUE),
+            Config.DEFAULTS
+                .with(Fixed.USER_WAIT_MS, 4_000)
+                .with(Fixed.HANDLING_MS, 4_000)
+                .with(Fixed.WAITING_TEXTS_MAX, 100)
+                .with(Settings.RPC_THREADS_MAX, 80)
+                .with(Settings.NOTE_IDLE_MS, 600_000)
+                .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
             "test",
             System::nanoTime);
     StorageListing listing =

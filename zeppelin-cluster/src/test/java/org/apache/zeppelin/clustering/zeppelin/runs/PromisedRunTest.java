@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -55,6 +56,7 @@ public class PromisedRunTest {
     list = new JobList(former.toSave());
     when(member.paragraphJobs().listOf(note)).thenReturn(list);
     doReturn(Optional.of(mock(OwnStorage.class))).when(services).storage();
+    when(services.config()).thenReturn(Config.DEFAULTS);
     try (MockedConstruction<RunCoordinator> made = mockConstruction(RunCoordinator.class)) {
       runs = new ZeppelinRuns(services, null, null, null, user -> new HashSet<>(), null, member);
       coordinator = made.constructed().get(0);

@@ -12,6 +12,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
@@ -35,6 +36,7 @@ public class SearchPagesTest {
   @Before
   public void create() throws IOException {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
     when(services.settings().zeppelin().isZeppelinSearchUseDisk()).thenReturn(true);
     when(services.settings().zeppelin().getZeppelinSearchIndexPath()).thenReturn("unused");
     NoteManager notes = mock(NoteManager.class);

@@ -52,6 +52,6 @@ public class FirstStartTest {
     }
     // A kill a moment later would also leave this file.
     Files.writeString(cluster.resolve("member"), "cluster=zeppelin\nserver=localhost:1\n");
-    assertTrue(settings(ports).storage().own());
+    assertTrue(settings(ports).ownStorage());
   }
 }

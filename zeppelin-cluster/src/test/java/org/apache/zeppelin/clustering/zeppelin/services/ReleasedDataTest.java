@@ -96,7 +96,7 @@ public class ReleasedDataTest {
 
   private void assertAllIsThere() throws Exception {
     ClusterSettings settings = settings();
-    assertEquals("own storage", Format.hasOwnNotes(format), settings.storage().own());
+    assertEquals("own storage", Format.hasOwnNotes(format), settings.ownStorage());
     ClusterServices services = new ClusterServices(settings, "test");
     try {
       services.start(
@@ -112,7 +112,7 @@ public class ReleasedDataTest {
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
       assertEquals(
           "lower formats are raised at the start",
-          format < Format.JOBS ? settings.serverSettings().format() : format,
+          format < Format.JOBS ? (int) settings.config().get(Format.ACCEPTED) : format,
           metadata.local().format().number());
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
@@ -122,7 +122,7 @@ public class ReleasedDataTest {
         assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
       String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
-      if (settings.storage().own()) {
+      if (settings.ownStorage()) {
         OwnStorage storage = services.storage().orElseThrow();
         assertEquals(Map.of(note, "/team/kept"), storage.list());
         assertTrue(new String(storage.read(note), StandardCharsets.UTF_8).contains("%md kept"));

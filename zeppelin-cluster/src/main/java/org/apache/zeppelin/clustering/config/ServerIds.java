@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads the ids of servers, which have the form {@code host:port}. */
+public final class ServerIds {
+
+  /** A host name, an IPv4 address or an IPv6 address in brackets, followed by a port. */
+  private static final Pattern SERVER =
+      Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+):[0-9]{1,5}");
+
+  private static final int LAST_PORT = 65_535;
+
+  private ServerIds() {}
+
+  public static boolean isValid(String text) {
+    return SERVER.matcher(text).matches();
+  }
+
+  /** Reads a list with commas, semicolons or spaces between its entries. */
+  static List<String> list(String text) {
+    List<String> servers = new ArrayList<>();
+    for (String entry : text.split("[,; ]", -1)) {
+      if (servers.contains(entry)) {
+        throw new Type.Refusal("'" + entry + "' is listed twice", "list each server once");
+      }
+      if (!entry.isEmpty()) {
+        servers.add(checked(entry));
+      }
+    }
+    Types.require(text.isEmpty() || !servers.isEmpty());
+    return List.copyOf(servers);
+  }
+
+  static String checked(String entry) {
+    int colon = entry.lastIndexOf(':');
+    if (colon <= 0) {
+      throw new Type.Refusal(
+          "'" + entry + "' has no port", "write it as host:port, for example " + entry + ":6000");
+    }
+    String port = entry.substring(colon + 1);
+    if (!port.matches("[0-9]{1,5}")
+        || Integer.parseInt(port) < 1
+        || Integer.parseInt(port) > LAST_PORT) {
+      throw new Type.Refusal(
+          "'" + port + "' in '" + entry + "' is not a port", "write a number from 1 to 65535");
+    }
+    if (!isValid(entry)) {
+      throw new Type.Refusal(
+          "'" + entry.substring(0, colon) + "' is not a host name that TLS accepts",
+          "use a name of letters, digits, hyphens and dots, an IPv4 address, or an IPv6 address in"
+              + " brackets");
+    }
+    return entry;
+  }
+}

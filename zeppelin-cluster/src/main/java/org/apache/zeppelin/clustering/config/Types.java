@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.config;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.DoublePredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The one parser for each kind of value. Each takes what is unambiguous, and nothing else. */
+final class Types {
+
+  private static final String TIME = "milliseconds, or a time such as 30s, 5min, 2h or 1d";
+  private static final String SIZE = "bytes, or a size such as 64KB, 300MB or 2GB";
+  private static final long DAY_MILLIS = 86_400_000;
+  private static final int LAST_PORT = 65_535;
+
+  /** A password or token can only be before an @, or in a query. SSH needs the name of a user. */
+  private static final Pattern WITHOUT_SECRET =
+      Pattern.compile("((ssh://)?[\\w.-]+@)?[^@?]*|(file:|/).*");
+
+  static final Type<Boolean> FLAG =
+      Type.exact(
+          "true or false",
+          text -> {
+            require(text.matches("(?i)true|yes|on|1|false|no|off|0"));
+            return text.matches("(?i)true|yes|on|1");
+          });
+
+  static final Type<Integer> PORT = whole(number("a port", Quantity.COUNT, 1, 0, LAST_PORT));
+  static final Type<Integer> PERCENT =
+      whole(number("a whole percentage", Quantity.PERCENT, 1, 0, Integer.MAX_VALUE));
+  static final Type<Integer> DAYS =
+      whole(number("days, such as 90 or 90d", Quantity.TIME, DAY_MILLIS, 1, Integer.MAX_VALUE));
+  static final Type<Integer> MEGABYTES =
+      whole(
+          number(
+              "megabytes, or a size such as 300MB or 2GB",
+              Quantity.SIZE,
+              1 << 20,
+              0,
+              Integer.MAX_VALUE));
+
+  static final Type<Double> WEIGHT = decimal("a number such as 1.5, zero or more", n -> n >= 0);
+  static final Type<Double> SHARE = decimal("a number above 0, such as 1.5", n -> n > 0);
+  static final Type<Double> FRACTION =
+      decimal("a fraction from 0 to 1, such as 0.25 or 25%", n -> n >= 0 && n <= 1);
+  static final Type<Double> THRESHOLD =
+      decimal("a fraction above 0 and up to 1, such as 0.9 or 90%", n -> n > 0 && n <= 1);
+
+  /** Code and other text in which every character can be meant. */
+  static final Type<String> VERBATIM =
+      new Type<>("any text", (text, base) -> text, text -> Optional.empty());
+
+  static final Type<String> TEXT = new Type<>("text", (text, base) -> text, Types::strayCharacters);
+
+  static final Type<String> NAME =
+      new Type<>(
+          "one name",
+          (text, base) -> text,
+          text ->
+              doubt(text, "^$", "the name is empty")
+                  .or(() -> doubt(text, "[,;]", "this is one name, not a list"))
+                  .or(() -> strayCharacters(text)));
+
+  static final Type<Set<String>> LABELS =
+      new Type<>(
+          "labels, separated by commas",
+          (text, base) -> words(text, ","),
+          text ->
+              doubt(text, ";|[^,\\s]\\s+[^,\\s]|^\\[", "only a comma separates labels")
+                  .or(() -> strayCharacters(text)));
+
+  static final Type<Path> PATH =
+      new Type<>(
+          "an absolute or a relative path",
+          (text, base) -> base.resolve(text),
+          text ->
+              doubt(text, "^$", "the path is empty")
+                  .or(() -> doubt(text, "^~|(^|/)\\$|^%\\w+%", "~ and variables are not replaced"))
+                  .or(
+                      () ->
+                          doubt(
+                              text,
+                              "^[\\w+.@-]+:[/\\\\]|^\\\\",
+                              "this is not a path of this machine"))
+                  .or(() -> doubt(text, "(?i)^(none|null|false|off)$", "this is a file name"))
+                  .or(() -> strayCharacters(text)));
+
+  /** The path of a file that has a secret URL. */
+  static final Type<Path> URL_FILE =
+      new Type<>(
+          PATH.forms,
+          (text, base) -> {
+            if (text.contains("://")) {
+              throw new Type.Refusal(
+                  "Zeppelin shows its settings to users, so this must not be the URL",
+                  "write the URL into a file, and set the path of that file");
+            }
+            return PATH.parse(text, base);
+          },
+          PATH::doubt);
+
+  static final Type<String> GIT_URL =
+      new Type<>(
+          "the URL of a Git repository, without a login",
+          (text, base) -> {
+            if (!WITHOUT_SECRET.matcher(text).matches()) {
+              throw new Type.Refusal(
+                  "Zeppelin shows its settings to users, so the URL must not have a login or a"
+                      + " query",
+                  "use zeppelin.cluster.mirror.password.file");
+            }
+            return text;
+          },
+          text ->
+              doubt(text, "^[~$]", "~ and variables are not replaced")
+                  .or(() -> strayCharacters(text)));
+
+  static final Type<List<String>> SERVERS = Type.exact("host:port,host:port,...", ServerIds::list);
+  static final Type<String> SERVER =
+      Type.exact("host:port", text -> text.isEmpty() ? "" : ServerIds.checked(text));
+  static final Type<String> HOST =
+      Type.exact(
+          "a host name or an IP address, without a port",
+          text -> {
+            require(text.matches("[\\w.-]*|\\[?(\\p{XDigit}*:){2}[\\w:.%-]*]?"));
+            return text;
+          });
+
+  private Types() {}
+
+  static Type<Long> millis(long least) {
+    return number(TIME, Quantity.TIME, 1, least, Long.MAX_VALUE);
+  }
+
+  static Type<Integer> intMillis(int least) {
+    return whole(number(TIME, Quantity.TIME, 1, least, Integer.MAX_VALUE));
+  }
+
+  static Type<Long> bytes(long least) {
+    return number(SIZE, Quantity.SIZE, 1, least, Long.MAX_VALUE);
+  }
+
+  static Type<Integer> intBytes(int least) {
+    return whole(number(SIZE, Quantity.SIZE, 1, least, Integer.MAX_VALUE));
+  }
+
+  static Type<Integer> count(int least) {
+    return whole(number("a whole number", Quantity.COUNT, 1, least, Integer.MAX_VALUE));
+  }
+
+  static Type<String> oneOf(String... choices) {
+    return Type.exact(
+        "one of " + String.join(", ", choices),
+        text -> {
+          String choice = text.toLowerCase(Locale.ROOT).replaceAll("[_ ]", "-");
+          require(List.of(choices).contains(choice));
+          return choice;
+        });
+  }
+
+  static Type<Set<String>> someOf(String... choices) {
+    return Type.exact(
+        "one or more of " + String.join(",", choices),
+        text -> {
+          Set<String> words = words(text.toLowerCase(Locale.ROOT), "[,; ]");
+          require(!words.isEmpty() && List.of(choices).containsAll(words));
+          return words;
+        });
+  }
+
+  private static Type<Long> number(String forms, Quantity kind, long unit, long least, long most) {
+    return Type.exact(
+        forms
+            + (least > 0 ? ", at least " + least : "")
+            + (most < Integer.MAX_VALUE ? ", at most " + most : ""),
+        text -> {
+          long number = kind.parse(text, unit);
+          if (number < least || number > most) {
+            throw new Type.Refusal(
+                "invalid value",
+                "use " + (number < least ? "at least " + least : "at most " + most));
+          }
+          return number;
+        });
+  }
+
+  private static Type<Integer> whole(Type<Long> type) {
+    return new Type<>(type.forms, (text, base) -> type.parse(text, base).intValue(), type::doubt);
+  }
+
+  private static Type<Double> decimal(String forms, DoublePredicate range) {
+    return Type.exact(
+        forms,
+        text -> {
+          double number =
+              text.matches("[0-9.]+ ?%")
+                  ? new BigDecimal(text.replaceAll("[ %]", "")).movePointLeft(2).doubleValue()
+                  : Double.parseDouble(text);
+          require(Double.isFinite(number) && range.test(number));
+          return number;
+        });
+  }
+
+  private static Set<String> words(String text, String separator) {
+    return Collections.unmodifiableSet(
+        Stream.of(text.split(separator))
+            .map(String::trim)
+            .filter(word -> !word.isEmpty())
+            .collect(Collectors.<String, Set<String>>toCollection(TreeSet::new)));
+  }
+
+  /** Finds what editors, shells and web pages add to a value. */
+  private static Optional<String> strayCharacters(String text) {
+    return doubt(text, "^[\"'`\\p{Pi}\\p{Pf}]", "the quotes are part of the value")
+        .or(() -> doubt(text, "\\s#", "the comment is part of the value"))
+        .or(() -> doubt(text, "[\\p{Z}\\p{Cf}&&[^ ]]", "the value has an invisible character"));
+  }
+
+  private static Optional<String> doubt(String text, String pattern, String problem) {
+    return Optional.of(problem).filter(any -> Pattern.compile(pattern).matcher(text).find());
+  }
+
+  static void require(boolean valid) {
+    if (!valid) {
+      throw new IllegalArgumentException();
+    }
+  }
+}

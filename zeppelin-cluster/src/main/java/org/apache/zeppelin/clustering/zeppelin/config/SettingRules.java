@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.config;
+
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+
+/** The rules that connect several settings. Pure. */
+final class SettingRules {
+
+  private SettingRules() {}
+
+  /**
+   * @param own false if the servers share a storage
+   * @throws InvalidSettingException if two settings do not fit together
+   */
+  static void check(Config settings, boolean own) {
+    long heartbeat = settings.get(Settings.HEARTBEAT_INTERVAL_MS);
+    String interval = Settings.HEARTBEAT_INTERVAL_MS + ", which is " + heartbeat;
+    if (settings.get(Settings.SESSION_TIMEOUT_MS) / 3 < heartbeat) {
+      throw settings.wrong(Settings.SESSION_TIMEOUT_MS, "at least three times " + interval);
+    }
+    if (settings.get(Settings.LOAD_WINDOW_MS) < heartbeat) {
+      throw settings.wrong(Settings.LOAD_WINDOW_MS, "at least " + interval);
+    }
+    int election = settings.get(Settings.ELECTION_TIMEOUT_MIN_MS);
+    if (settings.get(Settings.ELECTION_TIMEOUT_MAX_MS) <= election) {
+      throw settings.wrong(
+          Settings.ELECTION_TIMEOUT_MAX_MS,
+          "more than " + Settings.ELECTION_TIMEOUT_MIN_MS + ", which is " + election);
+    }
+    if (own && settings.get(Settings.RPC_CALL_MAX_BYTES) < OwnStorage.MIN_CALL_BYTES) {
+      throw settings.wrong(
+          Settings.RPC_CALL_MAX_BYTES,
+          "at least " + OwnStorage.MIN_CALL_BYTES + ", or " + Settings.NOTES_STORAGE + "=shared");
+    }
+    if (!settings.get(Settings.MIRROR_URL).isEmpty()) {
+      checkMirror(settings, own);
+    }
+  }
+
+  private static void checkMirror(Config settings, boolean own) {
+    if (!own) {
+      throw new InvalidSettingException(
+          Settings.MIRROR_URL,
+          "...",
+          "the servers share a storage",
+          "remove the setting, and push that storage");
+    }
+    if (!settings.get(Settings.MIRROR_BRANCH).matches("\\w[\\w-]*([./]\\w[\\w-]*)*")) {
+      throw settings.wrong(Settings.MIRROR_BRANCH, "a name such as main");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.config;
+
+import static org.junit.Assert.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.Test;
+
+/**
+ * Generates the two documents of the {@link Settings}. After a change of the table, the test writes
+ * them again and fails once.
+ */
+public class SettingsDocumentedTest {
+
+  private static final Map<Setting.Scope, String> SCOPES =
+      Map.of(
+          Setting.Scope.SAME, "all servers",
+          Setting.Scope.OVERRIDABLE, "all servers; interpreter",
+          Setting.Scope.PER_SERVER, "per server",
+          Setting.Scope.INTERPRETER, "interpreter");
+
+  @Test
+  public void thePageHasEverySetting() throws IOException {
+    StringBuilder page = new StringBuilder();
+    for (Section section : Settings.SECTIONS) {
+      boolean rare = section != Settings.SECTIONS.get(0) && section.rows.get(0).isOfServers();
+      page.append("\n## ").append(section.title).append(rare ? " (rarely needed)" : "");
+      page.append("\n\n| key | default | scope | meaning | forms |\n|---|---|---|---|---|\n");
+      for (Setting<?> row : section.rows) {
+        String otherwise = row.defaultText.isEmpty() ? "" : "`" + row.defaultText + "`";
+        page.append(
+            String.format(
+                "| `%s` | %s | %s | %s | %s |\n",
+                row,
+                otherwise,
+                SCOPES.get(row.scope),
+                row.description.replace("*", "\\*"),
+                row.type.forms));
+      }
+    }
+    assertGenerated(
+        "docs/settings.md", "<!-- The rest is generated from Settings.java. -->\n", page);
+  }
+
+  @Test
+  public void theTemplateHasEverySettingOfAServer() throws IOException {
+    StringBuilder xml = new StringBuilder();
+    for (Section section : Settings.SECTIONS) {
+      if (section.rows.get(0).isOfServers()) {
+        xml.append("\n  <!-- ").append(section.title).append(" -->\n\n");
+        section.rows.forEach(row -> xml.append(property(row)));
+      }
+    }
+    assertGenerated(
+        "conf/zeppelin-cluster-site.xml", "<configuration>\n", xml + "</configuration>\n");
+  }
+
+  private static String property(Setting<?> row) {
+    String description =
+        "<description>"
+            + (row.isSameOnAllServers() ? "" : "Per server. ")
+            + row.description
+            + "</description>";
+    return String.format(
+        "  <property>\n    <name>%s</name>\n    <value>%s</value>\n    %s\n  </property>\n",
+        row, row.defaultText, description.replaceAll("(.{1,94})( |$)", "$1\n      ").trim());
+  }
+
+  private static void assertGenerated(String name, String mark, CharSequence rest)
+      throws IOException {
+    Path file = Path.of("..", name);
+    String present = Files.readString(file);
+    assertTrue(name + " lacks " + mark, present.contains(mark));
+    String generated = present.substring(0, present.indexOf(mark)) + mark + rest;
+    if (!generated.equals(present)) {
+      Files.writeString(file, generated);
+      throw new AssertionError(name + " was out of date, and is written again: commit it");
+    }
+  }
+}
