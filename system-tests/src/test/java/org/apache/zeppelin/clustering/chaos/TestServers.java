@@ -205,11 +205,32 @@ final class TestServers {
     if (!zeppelin.isEmpty()) {
       command.addAll(List.of("--zeppelin", zeppelin));
     }
-    if (!older.isEmpty()) {
-      command.addAll(List.of("--module", count() + ":" + older));
+    for (int n = 1; n <= count() && !older.isEmpty(); n++) {
+      command.addAll(List.of("--module", n + ":" + older));
     }
     Shell.run(environment(), "", command.toArray(new String[0]));
     network.started();
+    if (!older.isEmpty()) {
+      upgradeAllButTheLast();
+    }
+  }
+
+  /** A new cluster needs the same release on all its servers. */
+  private void upgradeAllButTheLast() throws IOException, InterruptedException {
+    for (int n = 1; n < count(); n++) {
+      Path member = raftDir(n).resolve("member");
+      // The older release raises the format after the first heartbeats of all servers.
+      Shell.run(
+          "timeout",
+          "60",
+          "sh",
+          "-c",
+          "until grep -q ^format= \"$0\"; do sleep 0.2; done",
+          member.toString());
+      command("kill", n);
+      Files.delete(dir.resolve("module/" + n + "/zeppelin-cluster.jar"));
+      start(n);
+    }
   }
 
   /** The browsers of all clients that are connected to the servers. */

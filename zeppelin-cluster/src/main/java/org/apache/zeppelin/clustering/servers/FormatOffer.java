@@ -27,9 +27,8 @@ public final class FormatOffer {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String MIXTURE =
-      "This server cannot work beside a server with a release of zeppelin-cluster before 0.2.0."
-          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop,"
-          + " first complete the upgrade to 0.2.0 on all servers";
+      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.2.0."
+          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.2.0 on all servers";
 
   private final Metadata metadata;
   private final int format;
@@ -90,7 +89,7 @@ public final class FormatOffer {
     if (common == 0) {
       return "upgrade and start "
           + words[1]
-          + ". A server that has lost its disk can start with an empty one";
+          + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the former release again, and remove it first";
     }
     Blocking.await(
         metadata.commit(List.of(Command.raiseFormat(new RaiseFormatCommand(common, release)))));
