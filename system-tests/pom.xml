@@ -107,7 +107,7 @@
           <forkCount>${test.server.forks}</forkCount>
           <reuseForks>false</reuseForks>
           <properties>
-            <listener>org.apache.zeppelin.clustering.real.OpenClusters</listener>
+            <listener>org.apache.zeppelin.clustering.real.OpenClusters,org.apache.zeppelin.clustering.real.ClassSummary</listener>
           </properties>
           <systemPropertyVariables>
             <cluster.jar>${project.basedir}/../zeppelin-cluster/target/zeppelin-cluster-${project.version}.jar</cluster.jar>
@@ -116,6 +116,7 @@
             <cluster.settings>zeppelin.cluster.election.timeout.min.ms=2000,zeppelin.cluster.election.timeout.max.ms=4000,zeppelin.cluster.notes.storage=${test.storage}</cluster.settings>
             <cluster.turns>${project.build.directory}/turns.lock</cluster.turns>
             <cluster.logs>${project.build.directory}/failed</cluster.logs>
+            <cluster.summary>${project.build.directory}/summary</cluster.summary>
             <test.limit.seconds>${test.limit.seconds}</test.limit.seconds>
             <!-- In seconds. Zeppelin closes idle connections after 30 s, and a POST that uses one at that moment fails. -->
             <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>

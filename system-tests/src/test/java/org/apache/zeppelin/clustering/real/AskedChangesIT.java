@@ -18,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,31 +55,15 @@ public class AskedChangesIT {
     Path dir = FOLDER.newFolder().toPath();
     shiro = FOLDER.newFile().toPath();
     Logins.writeShared(shiro);
-    String released = UpgradeIT.releasedJar("c40c2a2e");
-    cluster = start(dir, 2, "--module", "2:" + released);
+    cluster = start(dir, 2);
     ann = cluster.asSoonAsPossible(2, "ann", "spring");
     bob = cluster.asSoonAsPossible(2, "bob", "autumn");
     ann.awaitOnline(2);
     ofEve = Bearer.of(cluster.as(1, "eve", "winter"));
-    ann.await("imports", () -> ann.post(2, "/cluster/import", Map.of("dryRun", true)), any -> true);
-    for (Map.Entry<String, String> file :
-        Map.of(
-                "/old/lab",
-                jupyter("first"),
-                "/old/export",
-                exported("first"),
-                "/old/job",
-                scheduled("first", CRON, "ann"))
-            .entrySet()) {
-      ann.post(2, "/cluster/import", Map.of("path", file.getKey(), "text", file.getValue()));
-    }
     cluster.script("kill", "2");
     Files.writeString(
         dir.resolve("n2/conf/shiro.ini"), Files.readString(shiro).replaceAll("eve = .*", ""));
-    Files.copy(
-        Path.of(JAR),
-        dir.resolve("module/2/zeppelin-cluster.jar"),
-        StandardCopyOption.REPLACE_EXISTING);
+
     cluster.script("start", "2");
     ann.await(
         "the login on server 2",
@@ -117,20 +100,20 @@ public class AskedChangesIT {
     return Printed.access(FOLDER.getRoot().toPath(), url, login);
   }
 
-  private static String note(String word) {
+  static String note(String word) {
     return "{\"paragraphs\":[{\"text\":\"%md " + word + "\"}]}";
   }
 
-  private static String exported(String word) {
+  static String exported(String word) {
     return note(word).replace("}]", ",\"id\":\"paragraph_1\"}]");
   }
 
-  private static String scheduled(String word, String cron, String user) {
+  static String scheduled(String word, String cron, String user) {
     String config = new Gson().toJson(Map.of("cron", cron, "cronExecutingUser", user));
     return "{\"config\":" + config + "," + note(word).substring(1);
   }
 
-  private static String jupyter(String word) {
+  static String jupyter(String word) {
     return ("{'nbformat':4,'metadata':{},'cells':[{'cell_type':'code','outputs':[],'source':['"
             + word
             + "']}]}")
@@ -239,24 +222,15 @@ public class AskedChangesIT {
 
   @Test
   public void aNameThatAnEarlierReleaseHasSplitIsNoTwin() throws Exception {
-    write("split/sales_report.zpln", scheduled("first", CRON, "ann"));
-    new Printed(UpgradeIT.releasedJar("c87ebdd7"), access, "import", files).exits(0);
+    // As the command line of commit c87ebdd7 has sent split/sales_report.zpln.
+    ann.post(
+        1,
+        "/cluster/import",
+        Map.of("id", "report", "path", "/split/sales", "text", scheduled("first", CRON, "ann")));
     write("split/sales_report.zpln", scheduled("second", CRON, "ann"));
     run(0, "import", files);
     assertEquals(Map.of("/split/sales", "report"), notes(ann, "/split"));
     assertHas(shown(ann, "/split/sales"), "second", CRON);
-  }
-
-  @Test
-  public void notesThatRelease010HasImportedFollowOnlyTheirFiles() throws Exception {
-    write("old/lab.ipynb", jupyter("second"));
-    write("old/export.json", exported("second"));
-    write("old/job.ipynb", jupyter("draft"));
-    assertHas(run(1, "import", files).out, "old/job.ipynb is not imported", "2 updated");
-    assertHas(shown(bob, "/old/lab"), "second");
-    assertHas(shown(bob, "/old/job"), "first", CRON);
-    send("/old/job", note("second"));
-    assertLacks(shown(bob, "/old/job"), CRON);
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * What ann and bob have put into a Zeppelin. It records what they send, not what a server answers,
- * and compares that with what they see on a server.
+ * and compares that with what they see on a server. Gson can store it.
  */
 final class Belongings {
 
@@ -29,7 +29,11 @@ final class Belongings {
   private final Map<String, Note> notes = new TreeMap<>();
   private final Map<String, String> properties = new TreeMap<>();
   private final Map<String, Map<String, String>> credentials = new TreeMap<>();
-  private final Map<String, RealCluster> users = new TreeMap<>();
+
+  /** The paths of further public notes, by id. */
+  private final Map<String, String> others = new TreeMap<>();
+
+  private final transient Map<String, RealCluster> users = new TreeMap<>();
   private String scheduled;
 
   private static final class Note {
@@ -106,6 +110,19 @@ final class Belongings {
     note.revisions.add(0, List.of(message, List.copyOf(note.texts)));
   }
 
+  /** Expects a public note in the lists, whatever it contains. */
+  void expect(String id, String path) {
+    others.put(id, path);
+  }
+
+  /** Stores something of each kind, through the first server. */
+  void fill() throws Exception {
+    tune(1, "default.url", "jdbc:postgresql://db/sales?ssl=true");
+    store(1, "ann", "db", "spring");
+    run(1, note(1, "bob", "/team/salaries", true), "result");
+    schedule(1, "/nightly");
+  }
+
   void rename(int server, String id, String path) throws Exception {
     owner(id).put(server, "/notebook/" + id + "/rename", Map.of("name", path));
     notes.get(id).path = path;
@@ -154,7 +171,7 @@ final class Belongings {
 
   private void awaitLists(int server) throws Exception {
     for (Map.Entry<String, RealCluster> user : users.entrySet()) {
-      Map<String, String> paths = new TreeMap<>();
+      Map<String, String> paths = new TreeMap<>(others);
       notes.forEach(
           (id, note) -> {
             if (!note.secret || note.owner.equals(user.getKey())) {

@@ -3,17 +3,12 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,48 +18,41 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Programs keep working: {@link ProgramScript} gets from this build what it gets from each released
- * commit. Each other result needs an entry in {@code corrections.txt}, and in the changelog.
+ * Programs keep working: {@link ProgramScript} gets from this build what was recorded from each
+ * released commit. Each other result needs an entry in {@code corrections.txt}, and in the
+ * changelog.
  */
 public class CompatibilityIT {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static final Path ROOT =
-      Path.of(System.getProperty("cluster.script")).getParent().getParent();
+  private static Observations present;
 
-  private static final Map<String, Future<Observations>> OBSERVED = new HashMap<>();
-
-  /** Two at a time, because a script often waits. */
   @BeforeClass
-  public static void observeAll() throws Exception {
-    List<String> longestFirst = new ArrayList<>(ProgramScript.RELEASES);
-    Collections.reverse(longestFirst);
-    ExecutorService threads = Executors.newFixedThreadPool(2);
-    try {
-      for (String release : longestFirst) {
-        ProgramScript script = new ProgramScript(release, FOLDER.newFolder().toPath());
-        OBSERVED.put(release, threads.submit(() -> observe(release, script)));
-      }
-    } finally {
-      threads.shutdown();
-      assertTrue("the scripts have ended", threads.awaitTermination(1, TimeUnit.HOURS));
-    }
+  public static void observe() throws Exception {
+    present = observe(ProgramScript.PRESENT);
   }
 
-  private static Observations observe(String release, ProgramScript script) throws Exception {
-    Observations seen = script.run();
-    Path kept = Files.createDirectories(ROOT.resolve("system-tests/target/compatibility"));
-    Files.writeString(kept.resolve(release + ".txt"), seen.toString());
-    return seen;
+  private static Observations observe(String release) throws Exception {
+    return new ProgramScript(release, FOLDER.newFolder().toPath()).run();
+  }
+
+  private static Observations recorded(String commit) throws Exception {
+    Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+    Path recording = Released.recording(commit + "-answers.json");
+    if (Released.isRecordedAgain(commit)) {
+      Files.writeString(recording, gson.toJson(observe(commit)) + "\n");
+    }
+    return gson.fromJson(Files.readString(recording), Observations.class);
   }
 
   private static void compareWith(String commit) throws Exception {
-    Observations present = OBSERVED.get(ProgramScript.PRESENT).get();
-    List<String> problems = new ArrayList<>(OBSERVED.get(commit).get().differences(present));
+
+    List<String> problems = new ArrayList<>(recorded(commit).differences(present));
     List<String> wrongEntries = new ArrayList<>();
-    String changelog = Files.readString(ROOT.resolve("CHANGELOG.md")).replaceAll("\\s+", " ");
+    String changelog =
+        Files.readString(Released.ROOT.resolve("CHANGELOG.md")).replaceAll("\\s+", " ");
     String sentence = "";
-    for (String line : Files.readAllLines(ROOT.resolve("system-tests/corrections.txt"))) {
+    for (String line : Files.readAllLines(Released.ROOT.resolve("system-tests/corrections.txt"))) {
       if (!line.startsWith(" ")) {
         sentence = line;
       } else if (line.startsWith("  " + commit + " ")) {
@@ -105,5 +93,10 @@ public class CompatibilityIT {
   @Test
   public void programsOfRelease010() throws Exception {
     compareWith("c40c2a2e");
+  }
+
+  @Test
+  public void programsOfRelease020() throws Exception {
+    compareWith("69ab17c2");
   }
 }

@@ -29,8 +29,9 @@ public class IdleSparkIT {
 
   @Test
   public void streamingQueriesAndJobsKeepTheDriver() throws Exception {
-    assumeTrue(System.getenv("SPARK_HOME") != null);
+    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
     assumeTrue(
+        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
         Files.isDirectory(
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     try (RealCluster cluster =

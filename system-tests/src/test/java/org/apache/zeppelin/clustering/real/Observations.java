@@ -14,7 +14,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a program receives from one release, as values by name, without ids, times and sizes. */
+/**
+ * What a program receives from one release, as values by name, without ids, times and sizes. Gson
+ * can store it.
+ */
 final class Observations {
   /** Other fields of JSON are compared by their types. */
   private static final Pattern STABLE_FIELD =
@@ -41,7 +44,7 @@ final class Observations {
   private static final Pattern HEAD = Pattern.compile("\\S+( \\S+)* *");
 
   private final Map<String, Set<String>> values = new TreeMap<>();
-  private final String directory;
+  private final transient String directory;
 
   /** The texts can contain this directory. */
   Observations(String directory) {
@@ -115,12 +118,5 @@ final class Observations {
             name ->
                 name + ": " + values.get(name) + " -> " + later.values.getOrDefault(name, Set.of()))
         .collect(Collectors.toList());
-  }
-
-  @Override
-  public String toString() {
-    return values.keySet().stream()
-        .map(name -> name + ": " + values.get(name) + "\n")
-        .collect(Collectors.joining());
   }
 }

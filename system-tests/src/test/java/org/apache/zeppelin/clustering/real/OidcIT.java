@@ -8,7 +8,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -107,32 +106,6 @@ public class OidcIT extends CompanyLogin {
         bob.cookie(COOKIE),
         nonce,
         callback.uri().toString().replaceAll(".*[?&]code=([^&]*).*", "$1"));
-  }
-
-  @Test
-  public void aServerOfTheFormerReleaseAcceptsTheTicket() throws Exception {
-    front = url(1);
-    String jar = UpgradeIT.releasedJar("59e6c84c");
-    start(2, "--module", "1:" + jar, "--module", "2:" + jar);
-    awaitReady(2);
-    cluster.script("kill", "1");
-    Files.delete(dir.resolve("module/1/zeppelin-cluster.jar"));
-    cluster.script("start", "1");
-    awaitReady(2);
-
-    Visitor bob = logIn("bob", url(1), url(1));
-    Visitor visitor = new Visitor();
-    expect(302, visitor.get(url(1) + FIRST_PAGE));
-    // An upgraded server adds no note until all are upgraded.
-    String note = noteForAnalysts(logIn("ann", url(2), url(2)), 2);
-    JsonObject ticket = ticket(bob, url(1));
-    assertOpening("NOTE", url(2), ticket, note);
-    for (Visitor known : List.of(bob, visitor)) {
-      String again = location(302, known.copy().get(url(2) + FIRST_PAGE));
-      assertTrue(again, again.startsWith(provider.issuer()));
-    }
-    assertEquals(ticket, ticket(bob, url(1)));
-    expect(200, logIn("eve", url(2), url(2)).get(url(2) + FIRST_PAGE));
   }
 
   @Test

@@ -33,10 +33,6 @@ import org.apache.zeppelin.clustering.chaos.Shell;
 final class ProgramScript {
   static final String PRESENT = "present";
 
-  /** The oldest first. */
-  static final List<String> RELEASES =
-      List.of("6b85c655", "59e6c84c", "c87ebdd7", "c40c2a2e", PRESENT);
-
   private static final String CRON = "0 0 3 29 2 ?";
   private static final String NOTE = "{\"paragraphs\":[{\"text\":\"%md text\"}]}";
 
@@ -51,16 +47,14 @@ final class ProgramScript {
 
   ProgramScript(String release, Path dir) throws Exception {
     this.release = release;
-    this.jar =
-        release.equals(PRESENT)
-            ? System.getProperty("cluster.jar")
-            : UpgradeIT.releasedJar(release);
+    this.jar = release.equals(PRESENT) ? System.getProperty("cluster.jar") : Released.jar(release);
     this.dir = dir;
     this.seen = new Observations(dir.toString());
   }
 
   private boolean since(String first) {
-    return RELEASES.indexOf(release) >= RELEASES.indexOf(first);
+    return release.equals(PRESENT)
+        || Released.COMMITS.indexOf(release) >= Released.COMMITS.indexOf(first);
   }
 
   /** Each release gets the steps for what it has. The steps of later releases come later. */

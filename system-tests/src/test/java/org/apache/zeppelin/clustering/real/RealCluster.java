@@ -131,6 +131,11 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     return new RealCluster(dir, freePorts(servers), Map.of(), environment);
   }
 
+  /** For servers whose stored data contain their addresses. Starts nothing. */
+  static RealCluster at(Path dir, int port, Map<String, String> environment) {
+    return new RealCluster(dir, port, Map.of(), environment);
+  }
+
   int raftPort(int server) {
     return port + 1_000 + server - 1;
   }
@@ -150,6 +155,8 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       command.addAll(List.of("--zeppelin", ZEPPELIN));
     }
     StartedClusters.add(dir, this::close);
+    StartedClusters.CLUSTERS.incrementAndGet();
+    StartedClusters.SERVERS.addAndGet(servers);
     try {
       script(command.toArray(new String[0]));
       if (command.contains("--machines")) {
@@ -202,6 +209,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /** Runs {@code dev/cluster.sh} and returns its output. An exception contains it, too. */
   public String script(String... arguments) throws IOException, InterruptedException {
+    if (arguments[0].matches("start|boot|add")) {
+      StartedClusters.SERVERS.incrementAndGet();
+    }
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("cluster.script"));
     command.addAll(List.of(arguments));

@@ -18,8 +18,9 @@ public class SparkLinksIT {
 
   @Test
   public void linksGoOnAfterADrainAndACrashOfTheManager() throws Exception {
-    assumeTrue(System.getenv("SPARK_HOME") != null);
+    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
     assumeTrue(
+        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
         Files.isDirectory(
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     try (RealCluster cluster = RealCluster.up(folder.newFolder().toPath(), 3)) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +26,11 @@ final class StartedClusters {
    * failure after the test has deleted its folders.
    */
   static final Map<Path, byte[]> CLOSED = new ConcurrentHashMap<>();
+
+  /** The numbers of starts, for {@link ClassSummary}. */
+  static final AtomicInteger CLUSTERS = new AtomicInteger();
+
+  static final AtomicInteger SERVERS = new AtomicInteger();
 
   static volatile boolean listening;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
@@ -46,58 +45,6 @@ public class UnsharedDirectoryIT {
       cluster.script("kill", "2");
       assertRefusesACopy(cluster, dir, notes);
       assertTrue(cluster.log(2).contains("Session opened"));
-    }
-  }
-
-  @Test
-  public void besideTheReleaseWithASharedDirectory() throws Exception {
-    beside("6b85c655");
-  }
-
-  @Test
-  public void besideTheReleaseWithOwnStorage() throws Exception {
-    beside("59e6c84c");
-  }
-
-  /** The only other server has a release that does not answer the check. */
-  private void beside(String commit) throws Exception {
-    String jar = UpgradeIT.releasedJar(commit);
-    Path dir = folder.newFolder("cluster").toPath();
-    Path notes = folder.getRoot().toPath().resolve("notes");
-    try (RealCluster cluster =
-        RealCluster.up(
-            dir,
-            2,
-            "--module",
-            "1:" + jar,
-            "--module",
-            "2:" + jar,
-            "--set",
-            RealCluster.SHARED_STORAGE,
-            "--set",
-            "zeppelin.notebook.dir=" + notes)) {
-      String kept = cluster.await("a note", () -> cluster.note(1, "kept"), id -> true);
-      cluster.script("kill", "2");
-      Files.delete(dir.resolve("module/2/zeppelin-cluster.jar"));
-      Path site = dir.resolve("n2/conf/zeppelin-site.xml");
-      String shared = Files.readString(site);
-      assertRefusesACopy(cluster, dir, notes);
-
-      Files.writeString(site, shared);
-      int before = cluster.log(2).length();
-      cluster.script("start", "2");
-      cluster.await(
-          "a session",
-          () -> cluster.log(2).substring(before),
-          log -> log.contains("Session opened"));
-      for (int server = 1; server <= 2; server++) {
-        int asked = server;
-        cluster.await(
-            "only the user's note",
-            () -> cluster.get(asked, "/notebook").getAsJsonArray(),
-            all -> all.size() == 1 && all.toString().contains(kept));
-      }
-      assertEquals(0, notes.resolve("~Trash").toFile().list().length);
     }
   }
 

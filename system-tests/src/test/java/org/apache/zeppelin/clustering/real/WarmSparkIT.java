@@ -39,8 +39,9 @@ public class WarmSparkIT {
 
   @Test
   public void aWarmSparkGivesTheSameResults() throws Exception {
-    assumeTrue(System.getenv("SPARK_HOME") != null);
+    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
     assumeTrue(
+        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
         Files.isDirectory(
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     Path dir = folder.newFolder().toPath();

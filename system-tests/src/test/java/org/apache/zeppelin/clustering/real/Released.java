@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The released commits, their jars, and what was recorded from them. */
+final class Released {
+
+  /** The oldest first. */
+  static final List<String> COMMITS =
+      List.of("6b85c655", "59e6c84c", "c87ebdd7", "c40c2a2e", "69ab17c2");
+
+  /** The only one whose servers work together with those of this build. */
+  static final String LAST = COMMITS.get(COMMITS.size() - 1);
+
+  static final Path ROOT = Path.of(System.getProperty("cluster.script")).getParent().getParent();
+
+  private Released() {}
+
+  /** True if {@code -Dcluster.record} is {@code all}, or names the commit. */
+  static boolean isRecordedAgain(String commit) {
+    String wanted = System.getProperty("cluster.record", "");
+    return wanted.equals("all") || wanted.contains(commit);
+  }
+
+  static Path recording(String name) {
+    return ROOT.resolve("system-tests/released").resolve(name);
+  }
+
+  /** The first call for a commit builds it. */
+  static String jar(String commit) throws IOException, InterruptedException {
+    Path script = ROOT.resolve("dev/released-jar.sh");
+    Process build =
+        new ProcessBuilder(script.toString(), commit)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String jar = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals("exit status of " + script, 0, build.waitFor());
+    return jar.trim();
+  }
+}
