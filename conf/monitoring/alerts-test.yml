@@ -226,3 +226,30 @@ tests:
               description: Check the disk that the page Cluster names, and the log of the kernel.
       - eval_time: 10m
         alertname: ZeppelinDiskHangs
+
+  - name: saves fail from 5 min to 9 min, and a certificate has 21 days left after 2 min
+    interval: 1m
+    input_series:
+      - series: zeppelin_cluster_operation_failing{job="zeppelin", instance="a", operation="save"}
+        values: 0x4 1x4 0x10
+      - series: zeppelin_cluster_certificate_remaining_seconds{job="zeppelin", instance="a"}
+        values: 1814520-60x20
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ZeppelinCertificateExpires
+      - eval_time: 3m
+        alertname: ZeppelinCertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin, instance: a}
+            exp_annotations:
+              summary: The certificate of Zeppelin server a has less than 21 days left
+              description: Replace its files. No restart is needed.
+      - eval_time: 5m
+        alertname: ZeppelinOperationFails
+        exp_alerts:
+          - exp_labels: {severity: critical, job: zeppelin, instance: a, operation: save}
+            exp_annotations:
+              summary: The operation save keeps failing on Zeppelin server a
+              description: The page Cluster has the error.
+      - eval_time: 10m
+        alertname: ZeppelinOperationFails

@@ -34,6 +34,22 @@ groups:
           summary: If one more server fails, the Zeppelin cluster stops
           description: Start the missing servers, or remove them from the cluster.
 
+      - alert: ZeppelinOperationFails
+        expr: zeppelin_cluster_operation_failing == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The operation {{ $labels.operation }} keeps failing on Zeppelin server {{ $labels.instance }}
+          description: The page Cluster has the error.
+
+      - alert: ZeppelinCertificateExpires
+        expr: zeppelin_cluster_certificate_remaining_seconds < 21 * 24 * 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: The certificate of Zeppelin server {{ $labels.instance }} has less than 21 days left
+          description: Replace its files. No restart is needed.
+
       - alert: ZeppelinDiskHangs
         expr: zeppelin_cluster_disk_hanging == 1
         for: 1m

@@ -20,6 +20,19 @@ struct NoteCopies {
   5: optional i32 notesToImport
 }
 
+/** An operation that keeps failing for the users of a server. */
+struct FailingOperation {
+  /** A word such as `save`. A later release can have more of them. */
+  1: required string operation,
+  /** Of the last failure: a note, a server or an interpreter, for example. Can be empty. */
+  2: required string subject,
+  3: required i32 count,
+  /** Since the first of these attempts began. */
+  4: required i64 millis,
+  /** Of the last failure, for administrators. */
+  5: required string cause
+}
+
 /** Averages over the server's sliding window. */
 struct Load {
   /** Thousandths of a core. */
@@ -31,7 +44,9 @@ struct Load {
   /** By id, settings of which the server can start no process now, with the reason. */
   10: optional map<string, string> notReady,
   /** Absent if the servers share a storage of notes. */
-  11: optional NoteCopies notes
+  11: optional NoteCopies notes,
+  /** Absent while nothing keeps failing. */
+  12: optional list<FailingOperation> failing
 }
 
 struct ProcessLiveness {
@@ -124,7 +139,14 @@ struct ServerDetails {
   /** What a takeover needs and this server cannot connect to: `host:port (purpose)`. */
   51: optional list<string> blocked,
   /** True if a remote storage of notes does not answer this server in time. */
-  52: optional bool storageHangs
+  52: optional bool storageHangs,
+  /** By name, what must be the same on all servers. Secrets have only a short checksum. */
+  60: optional map<string, string> facts,
+  /** Since the start of the server, or the last change of these facts. */
+  61: optional i64 factsAgeMillis,
+  /** Until the server's certificate expires; negative after that. Absent without TLS. */
+  62: optional i64 certificateMillis,
+  63: optional bool renewalDue
 }
 
 struct Heartbeat {

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.chaos;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Two users at each server who edit a note, and an administrator who reads the health there. Nobody
@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class HealthClients {
 
+  private static final String TRUE =
+      "health names a server of each outage, and warns only of faults";
   private static final long PAUSE_MILLIS = 1_000;
-  private static final String LATE_RUNS = ".* runs? (is overdue|are overdue|cannot start)\\.";
 
   /** One user retries soon, so that a lost request is no outage. */
   private static final int RETRY_SECONDS = 2;
@@ -30,10 +31,14 @@ final class HealthClients {
   private final Api api;
   private final Findings findings;
   private final Map<Integer, List<Outages.Sample>> samples = new TreeMap<>();
+  private final HealthRules rules;
 
   HealthClients(Api api, Findings findings) {
     this.api = api;
     this.findings = findings;
+    this.rules =
+        new HealthRules(
+            api.servers().all().stream().map(api.servers()::id).collect(Collectors.toList()));
   }
 
   /** All servers must be online, and the pauses of {@code work} must have no factor. */
@@ -58,7 +63,7 @@ final class HealthClients {
           "health-" + server,
           PAUSE_MILLIS,
           () -> {
-            String level = level(server);
+            String level = level(server, edits);
             seen.add(new Outages.Sample(System.nanoTime(), level, edits.get()));
           });
     }
@@ -75,7 +80,7 @@ final class HealthClients {
   }
 
   /** Returns the level of the cluster; empty without an answer. */
-  private String level(int server) throws InterruptedException {
+  private String level(int server, AtomicLong edits) throws InterruptedException {
     Api.Answer answer = api.call(server, "GET", "/cluster/status", null, CALL_SECONDS);
     if (!answer.ok()) {
       findings.count("health, no answer");
@@ -86,21 +91,22 @@ final class HealthClients {
     String level = first.get("level").getAsString();
     String title = first.get("title").getAsString().replaceAll("[0-9]+([.:][0-9]+)*", "N");
     findings.count("health, " + level + ": " + title);
-    return levelWithoutLateRuns(health);
+    rules.sample(api.servers().id(server), System.nanoTime(), health, edits.get());
+    return HealthRules.warnings(health).isEmpty() ? "ok" : "warning";
   }
 
-  /** A warning about late runs does not report an outage. */
-  static String levelWithoutLateRuns(JsonArray health) {
-    for (JsonElement each : health) {
-      JsonObject statement = each.getAsJsonObject();
-      if (!statement.get("title").getAsString().matches(LATE_RUNS)) {
-        return statement.get("level").getAsString();
-      }
+  /** Call this after the faults, while the clients still work. */
+  void awaitGreen() throws InterruptedException {
+    if (!Health.await(
+        HealthRules.RECOVERY_SECONDS,
+        () -> samples.values().stream().allMatch(seen -> seen.get(seen.size() - 1).ok))) {
+      findings.violation(TRUE, "health is not green again after the faults");
     }
-    return "ok";
   }
 
   void check(Disturbances faults) {
+    faults.spans().forEach(span -> rules.fault(span.from, span.to, span.servers));
+    rules.violations().forEach(what -> findings.violation(TRUE, what));
     samples.forEach(
         (server, seen) ->
             Outages.unreported(seen, faults).forEach((from, nanos) -> judge(server, from, nanos)));

@@ -79,6 +79,6 @@ public class HealthTest {
     for (String title : titles) {
       health.add(new Gson().fromJson("{level:'warning',title:'" + title + "'}", JsonObject.class));
     }
-    return HealthClients.levelWithoutLateRuns(health);
+    return HealthRules.warnings(health).isEmpty() ? "ok" : "warning";
   }
 }

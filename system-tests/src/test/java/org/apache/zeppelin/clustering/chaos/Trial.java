@@ -118,6 +118,7 @@ final class Trial {
       findings.say("all servers are online again");
     }
     python.check();
+    healthClients.awaitGreen();
     // The last runs of whole notes end while the other clients still work.
     early.stop(LONGEST_ROUND_SECONDS);
     Thread.sleep(AFTERWARDS_MILLIS);

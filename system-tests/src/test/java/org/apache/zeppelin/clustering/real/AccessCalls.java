@@ -107,7 +107,9 @@ final class AccessCalls {
           "DELETE servers/x",
           "POST servers/x/drain",
           "DELETE servers/x/drain",
-          "DELETE logins/x");
+          "DELETE logins/x",
+          "DELETE schedules/x",
+          "DELETE credentials/unreadable");
 
   private final AccessStage stage;
   private final Secret note;

@@ -9,6 +9,8 @@ import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -194,6 +196,42 @@ public class ConsoleIT {
         cluster.script("start", "3");
       }
       awaitText(browser, WELL);
+    }
+  }
+
+  @Test
+  public void tablesSortAndALongNameLeavesRoomOnAPhone() throws Exception {
+    ann.run(2, "%sample echo hi").success();
+    String name = "Quarterly revenue of all regions with the corrections of last year ".repeat(2);
+    try (Chromium browser = page(1, "ann", "spring");
+        Browser first = Browser.open(ann, 1, ann.note(1, name.strip()));
+        Browser second = Browser.open(ann, 2, ann.note(2, "Zebra"))) {
+      cluster.await("a size", browser::text, text -> text.matches("(?s).*\\d MB.*"));
+      press(browser, "Open notes");
+      awaitText(browser, "Zebra");
+      String top = "return document.querySelector('.notes tbody th').textContent";
+      browser.run("document.querySelector('.notes .sort').click(); return ''");
+      assertFalse(browser.run(top).contains("Zebra"));
+      browser.run("document.querySelector('.notes .sort').click(); return ''");
+      assertTrue(browser.run(top).contains("Zebra"));
+
+      browser.devTools(
+          "Emulation.setDeviceMetricsOverride",
+          Map.of("width", 375, "height", 900, "deviceScaleFactor", 1, "mobile", true));
+      assertEquals(
+          "cells with more than one line",
+          "",
+          browser.run(
+              "return [...document.querySelectorAll('.notes td')].filter(td => td.offsetHeight > 30).map(td => td.textContent).join()"));
+      assertEquals("375", browser.run("return String(document.documentElement.scrollWidth)"));
+
+      press(browser, "Events");
+      cluster.await(
+          "a leader",
+          browser::text,
+          text -> text.matches("(?s).*\\d\\d:\\d\\d:\\d\\d\\s+\\S+ became the leader.*"));
+      assertEquals(List.of(), first.heard("ERROR_INFO"));
+      assertEquals(List.of(), second.heard("ERROR_INFO"));
     }
   }
 

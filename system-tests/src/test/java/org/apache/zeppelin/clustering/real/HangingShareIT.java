@@ -71,7 +71,9 @@ public class HangingShareIT {
         if (call.equals("save")) {
           new Thread(edit).start();
         }
-        awaitHealth(cluster, "The storage of notes does not answer");
+        awaitHealth(
+            cluster,
+            call.equals("get") ? "The storage of notes does not answer" : "Saving notes fails");
         new RandomAccessFile(Files.move(pipe, dir.resolve(call)).toFile(), "rw").close();
         awaitHealth(cluster, "All is well");
       }

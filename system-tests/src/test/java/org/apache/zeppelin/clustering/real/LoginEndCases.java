@@ -149,7 +149,8 @@ public class LoginEndCases {
       assertEquals(403, bob.call(2, "DELETE", "/cluster/logins/eve", null).statusCode());
       RealCluster dan = cluster.as(2, "dan", "summer");
       assertEquals(200, dan.call(2, "DELETE", "/cluster/logins/eve", null).statusCode());
-      assertEquals(404, dan.call(2, "DELETE", "/cluster/logins/nobody", null).statusCode());
+      assertEquals(
+          0, dan.delete(2, "/cluster/logins/nobody").getAsJsonObject().get("logins").getAsInt());
       for (int server = 1; server <= SERVERS; server++) {
         SHARED.awaitStatus(eve, server, LoginServers.REDIRECTED_TO_LOGIN);
         SHARED.awaitStatus(again, server, LoginServers.REDIRECTED_TO_LOGIN);

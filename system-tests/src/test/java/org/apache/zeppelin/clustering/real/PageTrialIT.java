@@ -60,11 +60,16 @@ public class PageTrialIT {
                 single.toString(),
                 "--set",
                 WITHOUT_GIT)) {
-      cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
+      RealCluster ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+      ann.awaitOnline(SERVERS);
       List<String> command = new ArrayList<>(List.of("node", SCRIPTS + "/main.mjs"));
       command.addAll(List.of(cluster.url(1) + "," + cluster.url(2), plain.url(1)));
       command.addAll(lanes);
-      run(dir, command);
+      // The faults are between pages and servers, so the cluster must stay green.
+      HealthWitness health = new HealthWitness(ann, SERVERS);
+      try (health) {
+        run(dir, command);
+      }
     }
   }
 

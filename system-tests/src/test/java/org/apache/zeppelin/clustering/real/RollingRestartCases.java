@@ -45,9 +45,12 @@ public class RollingRestartCases {
     String pid = cluster.run(1, "%sample pid").success();
     cluster.run(1, "%sample set colour green").success();
     List<String> added = new ArrayList<>();
-    for (int server = 1; server <= SERVERS; server++) {
-      added.addAll(restart(server, note, typed));
-      assertEquals("lost variable", "green", cluster.run(server, "%sample get colour").success());
+    HealthWitness health = new HealthWitness(cluster, SERVERS);
+    try (health) {
+      for (int server = 1; server <= SERVERS; server++) {
+        added.addAll(restart(server, note, typed));
+        assertEquals("lost variable", "green", cluster.run(server, "%sample get colour").success());
+      }
     }
     assertEquals(pid, cluster.run(2, "%sample pid").success());
     assertTrue("too few paragraphs were added: " + added.size(), added.size() > 3 * SERVERS);

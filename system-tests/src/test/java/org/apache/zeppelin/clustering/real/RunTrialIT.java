@@ -72,7 +72,12 @@ public class RunTrialIT {
       TrialSchedule schedule = new TrialSchedule(cluster);
       users.forEach(user -> work.add(threads.submit(() -> play(cluster, user))));
       // Whatever fails here, the effects are still judged.
-      errors.checkSucceeds(() -> disturb(cluster));
+      errors.checkSucceeds(
+          () -> {
+            try (HealthWitness health = new HealthWitness(cluster.ann, Office.SERVERS)) {
+              return disturb(cluster, health);
+            }
+          });
       over = true;
       work.forEach(each -> errors.checkSucceeds(each::get));
       List<Batch> batches = new ArrayList<>();
@@ -104,7 +109,7 @@ public class RunTrialIT {
     }
   }
 
-  private Void disturb(EffectCluster cluster) throws Exception {
+  private Void disturb(EffectCluster cluster, HealthWitness health) throws Exception {
     List<EffectCluster.Fault> deck = Arrays.asList(EffectCluster.Fault.values());
     int share = RUNS / (FAULTS + 1);
     awaitRuns(cluster, USERS);
@@ -132,6 +137,7 @@ public class RunTrialIT {
               + fault
               + " "
               + server);
+      long begin = System.nanoTime();
       try {
         cluster.begin(fault, server);
         if (fault == EffectCluster.Fault.UNPLUG) {
@@ -140,6 +146,7 @@ public class RunTrialIT {
       } finally {
         cluster.openGate(EffectCluster.ALL);
         cluster.end(fault, server);
+        health.fault(begin, server);
       }
     }
     allowed = RUNS;

@@ -62,6 +62,14 @@ public interface Cluster {
    */
   Caller caller();
 
+  /**
+   * Called after a GET request without a query.
+   *
+   * @param path the part after {@code /api/}
+   * @param failure null if the request has ended without an exception
+   */
+  void answered(String path, int status, Throwable failure);
+
   /** Calls about interpreter processes and their events. */
   ClusterProcesses processes();
 

@@ -4,12 +4,16 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.ticket.TicketContainer;
 
 /** Calls from the hooks about logged-in users, their roles and tickets. Any thread may call. */
 @TouchesZeppelin("name what woven code passes on")
 public interface ClusterLogins {
+
+  /** Called while a web application of Zeppelin starts, before its first request. */
+  void shiroStarts(SecurityManager security);
 
   /** Returns the store of Shiro sessions, which all servers share. */
   SessionDAO sessions();

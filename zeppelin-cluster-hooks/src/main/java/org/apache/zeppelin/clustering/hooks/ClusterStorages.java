@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -43,9 +42,6 @@ public interface ClusterStorages {
 
   /** Returns the path under which the storage has a note, which can be a former one. */
   String place(String noteId, String notePath) throws IOException;
-
-  /** Called before a note is saved in the storages. The result then gets true for a success. */
-  Consumer<Boolean> saving();
 
   /**
    * Writes the file of a note, unless another server may own the note.

@@ -71,11 +71,7 @@ final class SharedStateHooks {
             .in(both)
             .method("get", STRING, STRING, subject)
             .advice("StorageHooks$Identity"));
-    hooks.add(
-        Hook.forPurpose("detect a storage that hangs")
-            .in(both)
-            .method("save", "org.apache.zeppelin.notebook.Note", subject)
-            .advice("StorageHooks$Saving"));
+
     hooks.add(
         Hook.forPurpose("compare two storages as a member only")
             .in(both)

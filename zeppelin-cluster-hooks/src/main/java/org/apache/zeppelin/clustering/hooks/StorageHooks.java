@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import net.bytebuddy.asm.Advice;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.zeppelin.notebook.Note;
@@ -108,23 +107,6 @@ final class StorageHooks {
     static void exit(@Advice.Enter String listed, @Advice.Return Object result) {
       if (result instanceof Note && ClusterHooks.cluster() != null) {
         ((Note) result).setPath(listed);
-      }
-    }
-  }
-
-  static final class Saving {
-    private Saving() {}
-
-    @Advice.OnMethodEnter
-    static Consumer<Boolean> enter() {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.storages().saving();
-    }
-
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter Consumer<Boolean> ended, @Advice.Thrown Throwable failure) {
-      if (ended != null) {
-        ended.accept(failure == null);
       }
     }
   }

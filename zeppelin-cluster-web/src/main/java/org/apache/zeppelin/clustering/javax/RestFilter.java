@@ -12,19 +12,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import javax.inject.Provider;
+import javax.ws.rs.HttpMethod;
 import javax.ws.rs.container.ContainerRequestContext;
 import javax.ws.rs.container.ContainerRequestFilter;
 import javax.ws.rs.container.ContainerResponseContext;
 import javax.ws.rs.container.ContainerResponseFilter;
 import javax.ws.rs.container.PreMatching;
 import javax.ws.rs.core.HttpHeaders;
+import javax.ws.rs.core.MediaType;
 import javax.ws.rs.core.Response;
 import javax.ws.rs.core.StreamingOutput;
+import javax.ws.rs.ext.ExceptionMapper;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.service.AuthenticationService;
+import org.eclipse.jetty.http.BadMessageException;
+import org.glassfish.jersey.server.ContainerRequest;
+import org.glassfish.jersey.server.ContainerResponse;
 import org.glassfish.jersey.server.monitoring.ApplicationEvent;
 import org.glassfish.jersey.server.monitoring.ApplicationEventListener;
 import org.glassfish.jersey.server.monitoring.RequestEvent;
@@ -50,7 +56,10 @@ import org.glassfish.jersey.server.spi.Container;
 @PreMatching
 @TouchesZeppelin("know who makes a REST call that is passed on")
 public final class RestFilter extends AbstractContainerLifecycleListener
-    implements ContainerRequestFilter, ContainerResponseFilter, ApplicationEventListener {
+    implements ContainerRequestFilter,
+        ContainerResponseFilter,
+        ApplicationEventListener,
+        ExceptionMapper<BadMessageException> {
 
   private static final String PREFIX = "cluster/";
 
@@ -91,11 +100,37 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && event.getType() == RequestEvent.Type.FINISHED) {
         cluster.rest().handled();
+        // An exception that nothing maps has no response, and becomes status 500.
+        ContainerResponse response = event.getContainerResponse();
+        ContainerRequest request = event.getContainerRequest();
+        if (request.getMethod().equals(HttpMethod.GET)
+            && request.getRequestUri().getRawQuery() == null) {
+          cluster.answered(
+              request.getPath(false),
+              response == null ? 500 : response.getStatus(),
+              event.getException());
+        }
       } else if (event.getType() == RequestEvent.Type.ON_EXCEPTION) {
+
         reason(event.getException())
             .ifPresent(text -> event.getContainerRequest().setProperty(REASON, text));
       }
     };
+  }
+
+  /** The store of logins fails with this exception, which has a status and a reason. */
+  @Override
+  public Response toResponse(BadMessageException refusal) {
+    String status =
+        Optional.ofNullable(Response.Status.fromStatusCode(refusal.getCode()))
+            .map(Enum::name)
+            .orElse("error");
+    return Response.status(refusal.getCode())
+        .type(MediaType.APPLICATION_JSON)
+        .entity(
+            new Gson()
+                .toJson(Map.of("status", status, "message", String.valueOf(refusal.getReason()))))
+        .build();
   }
 
   /** The module's {@link IOException}s have messages for the user. */

@@ -71,6 +71,7 @@ final class TokenFilter extends AbstractFilter {
     if (shiro == null) {
       return;
     }
+    logins.shiroStarts(shiro.getSecurityManager());
     if (!(shiro.getFilterChainResolver() instanceof PathMatchingFilterChainResolver)) {
       LOGGER.warn("API tokens are not accepted: shiro.ini sets its own filterChainResolver");
       return;

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -32,8 +34,16 @@ public final class SharedCredentials {
   private final Metadata metadata;
   private final Servers servers;
   private final CredentialSeal seal;
+  private final BooleanSupplier sameKey;
 
-  public SharedCredentials(Metadata metadata, Servers servers, CredentialSeal seal) {
+  /**
+   * @param sameKey whether all servers that run have the key of this one; may block. Credentials
+   *     with another key then count as absent, as in plain Zeppelin. Before that, a change on a
+   *     server with a wrong key would destroy them.
+   */
+  public SharedCredentials(
+      Metadata metadata, Servers servers, CredentialSeal seal, BooleanSupplier sameKey) {
+    this.sameKey = sameKey;
     this.metadata = metadata;
     this.servers = servers;
     this.seal = seal;
@@ -68,7 +78,44 @@ public final class SharedCredentials {
   }
 
   private Map<String, String> open(String user, Optional<Entry> entry) throws IOException {
-    return entry.isEmpty() ? Map.of() : seal.open(user, entry.get().getValue().getCredential());
+    try {
+      return entry.isEmpty() ? Map.of() : seal.open(user, entry.get().getValue().getCredential());
+    } catch (IOException e) {
+      if (sameKey.getAsBoolean()) {
+        return Map.of();
+      }
+      throw e;
+    }
+  }
+
+  private boolean isUnreadable(Entry entry) {
+    try {
+      seal.open("", entry.getValue().getCredential());
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** The users whose credentials have another key than this server. Does not block. */
+  public List<String> unreadable() {
+    return metadata.local().list(Keys.CREDENTIAL_PREFIX).stream()
+        .filter(this::isUnreadable)
+        .map(entry -> entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length()))
+        .collect(Collectors.toList());
+  }
+
+  /**
+   * Deletes the credentials that no server can decrypt, and returns their users.
+   *
+   * @throws IOException if another server may have the key; the message is for the user
+   */
+  public List<String> discardUnreadable() throws IOException {
+    List<String> users = unreadable();
+    for (String user : users) {
+      change(user, UnaryOperator.identity());
+    }
+    return users;
   }
 
   /**
@@ -89,7 +136,9 @@ public final class SharedCredentials {
               entry -> {
                 before.set(open(user, entry));
                 Map<String, String> after = change.apply(before.get());
-                return after.equals(before.get()) ? List.of() : write(user, entry, after);
+                boolean same =
+                    after.equals(before.get()) && entry.filter(this::isUnreadable).isEmpty();
+                return same ? List.of() : write(user, entry, after);
               });
       if (changed.isPresent()) {
         LOGGER.info("Credentials changed user={}", user);

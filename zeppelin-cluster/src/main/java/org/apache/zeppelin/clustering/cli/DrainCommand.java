@@ -108,20 +108,32 @@ final class DrainCommand extends ClusterCommand {
         "servers/" + ClusterClient.encode(id) + "/drain",
         Json.object("processes", processes.name().toLowerCase(Locale.ROOT)));
     if (wait) {
-      await(client, id);
+      String warning = await(client, id).reason();
+      say(
+          id
+              + " is drained. You can stop it now"
+              + (warning.isEmpty() ? "." : ", but " + warning + "."));
+    } else {
+      say(id + " is being drained. 'zeppelin-cluster servers' shows when it can be stopped.");
     }
-    say(
-        wait
-            ? id + " is drained. You can stop it now."
-            : id + " is being drained. 'zeppelin-cluster servers' shows when it can be stopped.");
     return ExitStatus.OK;
   }
 
-  private void await(ClusterClient client, String id)
+  private Remaining await(ClusterClient client, String id)
       throws CommandException, InterruptedException {
     Waiting waiting = new Waiting(err(), ticker(), timeoutSeconds);
     Remaining remaining = remaining(client, id);
-    while (!remaining.nothing()) {
+    while (!remaining.canStop()) {
+      if (remaining.mustStay()) {
+        throw new CommandException(
+            ExitStatus.PROBLEM,
+            id
+                + " is drained. Do not stop it: "
+                + remaining.reason()
+                + ". Start the missing servers first, or cancel with 'zeppelin-cluster undrain "
+                + id
+                + "'");
+      }
       waiting.pause(
           id + " " + remaining.text(),
           ". The server stays drained: wait longer, or cancel with 'zeppelin-cluster undrain "
@@ -129,6 +141,7 @@ final class DrainCommand extends ClusterCommand {
               + "'");
       remaining = remaining(client, id);
     }
+    return remaining;
   }
 
   private static Remaining remaining(ClusterClient client, String id)

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.words.Words;
@@ -15,6 +16,8 @@ final class Remaining {
   private final long processes;
   private final long runs;
   private final String awaited;
+  private final String verdict;
+  private final String reason;
 
   /**
    * @param server an element of {@code GET servers}
@@ -22,6 +25,8 @@ final class Remaining {
   Remaining(Json server) {
     Json left = server.get("left");
     this.known = !left.isAbsent();
+    this.verdict = server.get("stop").get("verdict").text();
+    this.reason = Words.printable(server.get("stop").get("reason").text());
     this.notes = left.get("notes").number();
     this.processes = left.get("processes").number();
     this.runs = left.get("runs").number();
@@ -29,13 +34,31 @@ final class Remaining {
         left.get("awaited").items().stream().map(Json::text).collect(Collectors.joining(", "));
   }
 
-  boolean nothing() {
+  /** True if the server can be stopped. A server of release 0.2.0 sends no verdict. */
+  boolean canStop() {
+    return nothing() && Set.of("safe", "careful", "").contains(verdict);
+  }
+
+  /** True if the server is empty, and no wait makes its stop safe. */
+  boolean mustStay() {
+    return nothing() && verdict.equals("unsafe");
+  }
+
+  /** Why the stop is not safe, as a clause; empty if it is. */
+  String reason() {
+    return reason;
+  }
+
+  private boolean nothing() {
     return known && notes == 0 && processes == 0 && runs == 0;
   }
 
   String text() {
+    if (canStop()) {
+      return "drained, can be stopped" + (reason.isEmpty() ? "" : ", but " + reason);
+    }
     if (nothing()) {
-      return "drained, can be stopped";
+      return "drained, do not stop it: " + reason;
     }
     List<String> parts = new ArrayList<>();
     if (notes > 0) {

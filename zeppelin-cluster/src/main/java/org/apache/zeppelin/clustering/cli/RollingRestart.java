@@ -110,7 +110,10 @@ final class RollingRestart {
       return fail("is not drained any more: it was stopped or restarted, or the drain cancelled");
     }
     Remaining remaining = new Remaining(server);
-    if (!remaining.nothing()) {
+    if (remaining.mustStay()) {
+      return fail("is drained, but must not be stopped: " + remaining.reason());
+    }
+    if (!remaining.canStop()) {
       return waiting(remaining.text());
     }
     phase = Phase.RETURN;

@@ -29,8 +29,11 @@ final class StatusCommand extends ReadCommand {
 
   @Override
   int exitStatus(Json status) {
+    // A planned restart is only a notice, but a script must not stop the next server meanwhile.
     return status.get("health").items().stream()
-            .anyMatch(each -> PROBLEMS.contains(each.get("level").text()))
+                .anyMatch(each -> PROBLEMS.contains(each.get("level").text()))
+            || status.get("servers").items().stream()
+                .anyMatch(each -> each.get("state").text().equals("OFFLINE"))
         ? ExitStatus.PROBLEM
         : ExitStatus.OK;
   }

@@ -36,6 +36,8 @@ public final class ExposedSchedules {
   /** The user of each schedule, by note id. */
   private final Map<String, String> users = new HashMap<>();
 
+  private volatile Map<String, String> known = Map.of();
+
   /** Null before the first update. */
   private List<String> written;
 
@@ -68,21 +70,38 @@ public final class ExposedSchedules {
   }
 
   /**
+   * Returns the user of each schedule whose note can be read. Any thread may call; blocks.
+   *
+   * @param paths of the scheduled notes, by id
+   */
+  public synchronized Map<String, String> users(Map<String, String> paths) {
+    users.keySet().retainAll(paths.keySet());
+    for (String noteId : List.copyOf(changed)) {
+      changed.remove(noteId);
+      users.remove(noteId);
+    }
+    paths.forEach((noteId, path) -> users.computeIfAbsent(noteId, id -> user(id, path)));
+    known = Map.copyOf(users);
+    return known;
+  }
+
+  /** The last result of {@link #users}. Does not block. */
+  public Map<String, String> knownUsers() {
+    return known;
+  }
+
+  /**
    * Writes the list if it has changed. Only one thread may call.
    *
    * @param paths of the scheduled notes, by id
    */
   public void update(Path directory, Map<String, String> paths, MetadataView view)
       throws IOException {
-    users.keySet().retainAll(paths.keySet());
-    for (String noteId : List.copyOf(changed)) {
-      changed.remove(noteId);
-      users.remove(noteId);
-    }
+    Map<String, String> present = users(paths);
     List<String> lines = new ArrayList<>();
     for (String noteId : new TreeSet<>(paths.keySet())) {
       String path = paths.get(noteId);
-      String user = users.computeIfAbsent(noteId, id -> user(id, path));
+      String user = present.get(noteId);
       if (user != null) {
         String start = "The scheduled note " + path + " (" + noteId + ") runs as " + user;
         view.read(Keys.permission(noteId), entry -> others(entry.getValue().getPermission(), user))

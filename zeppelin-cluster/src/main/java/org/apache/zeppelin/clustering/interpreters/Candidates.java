@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementRequest;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -60,6 +66,7 @@ final class Candidates {
         .forEach(server -> server.guests().forEach(group -> machines.put(group, server.id())));
     // The claim for this start does not count as a process.
     machines.put(request.interpreterGroupId(), "");
+    List<ProcessEntry> later = laterClaims(now.metadata(), request);
     Map<ProcessEntry, String> moved = new HashMap<>();
     machines.forEach(
         (group, machine) ->
@@ -69,19 +76,69 @@ final class Candidates {
 
     return now.servers().stream()
         .filter(server -> !tried.contains(server.id()))
-        .map(server -> candidate(server, now.metadata(), request, moved, homes))
+        .map(server -> candidate(server, now.metadata(), request, moved, later, homes))
         .collect(Collectors.toList());
+  }
+
+  private static List<ProcessEntry> laterClaims(MetadataView view, GroupRequest request) {
+    long own =
+        view.get(ProcessCommands.key(request.interpreterGroupId()))
+            .map(Entry::getEpoch)
+            .orElse(Long.MAX_VALUE);
+    return view.list(Keys.PROCESS_PREFIX).stream()
+        .filter(entry -> entry.getEpoch() > own)
+        .map(entry -> entry.getValue().getProcess())
+        .filter(process -> process.getState() == ProcessState.STARTING)
+        .collect(Collectors.toList());
+  }
+
+  /**
+   * True if the start belongs to a scheduled run, and another such run of the user has a process,
+   * which ends with it. A run with a later claim does not count: both could wait for each other.
+   */
+  boolean canAwaitOtherRun(GroupRequest request) {
+    Optional<String> own = isolatedRun(request.interpreterGroupId());
+    if (own.isEmpty()) {
+      return false;
+    }
+    MetadataView view = servers.view().metadata();
+    Set<String> excluded = new HashSet<>(Set.of(own.get()));
+    laterClaims(view, request)
+        .forEach(claim -> isolatedRun(claim.getInterpreterGroupId()).ifPresent(excluded::add));
+    return view.list(Keys.PROCESS_PREFIX).stream()
+        .map(entry -> entry.getValue().getProcess())
+        .filter(process -> process.getUserName().equals(request.userName()))
+        .flatMap(process -> isolatedRun(process.getInterpreterGroupId()).stream())
+        .anyMatch(run -> !excluded.contains(run));
+  }
+
+  /** Zeppelin puts the note and the start time of such a run at the end of a group's id. */
+  private static Optional<String> isolatedRun(String group) {
+    int at = group.lastIndexOf("-isolated-");
+    return at < 0 ? Optional.empty() : Optional.of(group.substring(at));
+  }
+
+  /** A wait for capacity or for a download is no failure, but this one would only end in one. */
+  void reportUnready(GroupRequest request, List<Candidate> present, String reason) {
+    List<Candidate> online = new ArrayList<>(present);
+    online.removeIf(
+        each -> each.state() != ServerState.ONLINE || !each.labels().containsAll(request.labels()));
+    if (!online.isEmpty()
+        && online.stream().noneMatch(each -> each.notReady().isEmpty() || each.isSoonReady())) {
+      servers.operations().begin(Operations.Kind.START, request.settingName()).failed(reason);
+    }
   }
 
   private static String notReady(Load load, String settingId) {
     return load.isSetNotReady() ? load.getNotReady().getOrDefault(settingId, "") : "";
   }
 
-  private static Candidate candidate(
+  private Candidate candidate(
       ServerView server,
       MetadataView now,
       GroupRequest request,
       Map<ProcessEntry, String> moved,
+      List<ProcessEntry> later,
       List<String> homes) {
     String user = request.userName();
     int all = now.processes(server.id());
@@ -93,6 +150,14 @@ final class Candidates {
               - (process.getManager().equals(server.id()) ? 1 : 0);
       all += change;
       ofUser += process.getUserName().equals(user) ? change : 0;
+    }
+    // Later claims do not count either, so that starts at the same time do not refuse each other.
+    // Those of other servers may have gone ahead here, so they count for the limit of the server.
+    for (ProcessEntry claim : later) {
+      if (claim.getManager().equals(server.id())) {
+        all -= server.id().equals(servers.id()) ? 1 : 0;
+        ofUser -= claim.getUserName().equals(user) ? 1 : 0;
+      }
     }
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
     // A real start does not wait for a warm-up, which has begun below the threshold.

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
@@ -70,6 +71,10 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-checks");
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
   private volatile UseCheck useCheck;
+
+  /** The log index at the last failed start. */
+  private volatile long failedIndex;
+
   private Watch registered;
   private Watch removals;
 
@@ -309,7 +314,30 @@ public final class InterpreterCluster implements AutoCloseable {
    */
   public RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
     imports.await(request.interpreterGroupId());
-    return finder.find(request, listener);
+    Operations.Attempt attempt =
+        servers.operations().begin(Operations.Kind.START, request.settingName());
+
+    try {
+      RunningProcess process = finder.find(request, listener);
+      // An older process does not show that others can start.
+      if (process.epoch() > failedIndex) {
+        attempt.succeeded();
+      }
+      return process;
+    } catch (IOException | RuntimeException e) {
+      if (!isByUser(request, e)) {
+        failedIndex = metadata.local().index();
+        attempt.failed(e);
+      }
+      throw e;
+    }
+  }
+
+  /** With a {@code %conf} paragraph, each user can make a start fail. */
+  private boolean isByUser(GroupRequest request, Exception failure) {
+    return Thread.currentThread().isInterrupted()
+        || (failure instanceof LaunchException && ((LaunchException) failure).isByUser())
+        || conf.isKnown(request.interpreterGroupId());
   }
 
   /**
@@ -327,7 +355,7 @@ public final class InterpreterCluster implements AutoCloseable {
       Consumer<ProcessRef> first)
       throws IOException {
     while (true) {
-      RunningProcess process = find(request, listener);
+      RunningProcess process = find(request, WaitListener.of(listener, cancelled));
       if (process.epoch() < request.settingVersion()) {
         warm().endIfUnused(process.ref(), "its setting was changed");
       } else if (homes.isAway(process.interpreterGroupId(), request.scopes())) {

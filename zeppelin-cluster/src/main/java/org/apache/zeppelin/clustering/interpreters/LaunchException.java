@@ -10,9 +10,18 @@ import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
 public final class LaunchException extends IOException {
 
   private final transient List<LaunchFailure> failures;
+  private final boolean byUser;
 
   public LaunchException(String message, List<LaunchFailure> failures) {
+    this(message, failures, false);
+  }
+
+  /**
+   * @param byUser true if the user has reached a limit, or somebody has cancelled the start
+   */
+  LaunchException(String message, List<LaunchFailure> failures, boolean byUser) {
     super(message + describe(failures));
+    this.byUser = byUser;
     this.failures = List.copyOf(failures);
   }
 
@@ -20,6 +29,11 @@ public final class LaunchException extends IOException {
     return failures.stream()
         .map(f -> "\n" + f.getServer() + ": " + f.getCause())
         .collect(Collectors.joining());
+  }
+
+  /** True if the failure says nothing about the health of the cluster. */
+  boolean isByUser() {
+    return byUser;
   }
 
   public List<LaunchFailure> failures() {

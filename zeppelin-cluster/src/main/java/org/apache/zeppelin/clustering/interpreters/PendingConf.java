@@ -45,6 +45,11 @@ public final class PendingConf {
     return current(Blocking.await(metadata.get(session(interpreterGroupId, sessionId))));
   }
 
+  /** True if this server knows of properties for the process of the group. Does not block. */
+  boolean isKnown(String interpreterGroupId) {
+    return metadata.local().get(Keys.conf(interpreterGroupId)).isPresent();
+  }
+
   private Optional<PropertyDiff> current(Optional<Entry> conf) {
     return conf.filter(this::isCurrent).map(entry -> entry.getValue().getConf().getProperties());
   }

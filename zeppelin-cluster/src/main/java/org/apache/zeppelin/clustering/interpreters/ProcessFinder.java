@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -101,7 +102,7 @@ final class ProcessFinder {
     }
     mine.join(listener);
     try {
-      mine.process.complete(search(request, mine::tell));
+      mine.process.complete(search(request, WaitListener.of(mine::tell, listener::isCancelled)));
     } catch (IOException | RuntimeException | Error e) {
       mine.process.completeExceptionally(e);
     } finally {
@@ -387,12 +388,31 @@ final class ProcessFinder {
   void awaitSilent(ProcessRef ref) throws IOException {
     String key = ProcessCommands.key(ref.getInterpreterGroupId());
     CompletableFuture<Void> change = changes.next(key);
-    metadata
-        .local()
-        .get(key)
-        .filter(entry -> entry.getEpoch() == ref.getEpoch())
-        .ifPresent(this::verify);
+    Optional<Entry> silent =
+        metadata.local().get(key).filter(entry -> entry.getEpoch() == ref.getEpoch());
+    silent.ifPresent(this::verify);
     await(change, RECHECK_MILLIS);
+    // A user can make a process of their own hang.
+    silent.filter(entry -> entry.getKey().endsWith("-shared_process")).ifPresent(this::countWait);
+  }
+
+  private void countWait(Entry awaited) {
+    ProcessEntry process = awaited.getValue().getProcess();
+    Operations.Attempt send =
+        servers.operations().begin(Operations.Kind.SEND, process.getSettingName());
+    if (metadata
+        .local()
+        .read(awaited.getKey(), now -> ProcessDirectory.isSilent(now.getValue().getProcess()))
+        .orElse(false)) {
+      send.failed(
+          "Runs wait for the process "
+              + process.getInterpreterGroupId()
+              + " on "
+              + process.getHost()
+              + ", which does not answer");
+    } else {
+      send.succeeded();
+    }
   }
 
   /** Waits for the change, but not longer than the given time. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -156,6 +157,8 @@ final class ProcessStarts {
     while (next.isPresent()) {
       String server = next.get();
       tried.add(server);
+      Operations.Attempt attempt =
+          servers.operations().begin(Operations.Kind.START, request.settingName());
       try {
         return startOn(server, request, epoch);
       } catch (StaleException e) {
@@ -170,6 +173,10 @@ final class ProcessStarts {
           server,
           request.interpreterGroupId(),
           failures.get(failures.size() - 1).getCause());
+      if (!conf.isKnown(request.interpreterGroupId())) {
+        // At once, because each further server can take a minute.
+        attempt.failed(server + ": " + failures.get(failures.size() - 1).getCause());
+      }
       choice.failed(request, server, firstEpoch);
       next = choice.next(request, tried, failures, listener);
       if (next.isPresent()) {
@@ -198,7 +205,8 @@ final class ProcessStarts {
         "The start of interpreter "
             + request.settingName()
             + " was cancelled. Run the paragraph again.",
-        failures);
+        failures,
+        true);
   }
 
   private Optional<RunningProcess> running(GroupRequest request) {

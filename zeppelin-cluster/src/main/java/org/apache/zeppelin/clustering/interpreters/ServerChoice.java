@@ -155,8 +155,19 @@ final class ServerChoice {
         }
         boolean refused = decision.kind() == PlacementDecision.Kind.REFUSED;
         long waitMillis = refused ? 0 : settings.get(Settings.PLACEMENT_WAIT_MS);
+        boolean inLine =
+            decision.isLimitOfUser()
+                && candidates.canAwaitOtherRun(request)
+                && !listener.isCancelled();
+        if (inLine) {
+          // This wait has no limit of its own: the other run has one.
+          begin = nanoTicker.getAsLong();
+          waitMillis = Supervisor.stopTimeoutMillis(settings);
+        }
         if (room.make(request, decision.shortages())) {
           waitMillis = Math.max(waitMillis, Supervisor.stopTimeoutMillis(settings));
+          confirmed = false;
+        } else if (inLine) {
           confirmed = false;
         } else if (!confirmed && !decision.shortages().isEmpty()) {
           // A process in the way may have ended since the decision.
@@ -171,8 +182,10 @@ final class ServerChoice {
           metrics.starts().failed();
           throw new LaunchException(
               "No server can start interpreter " + request.settingName() + ": " + decision.reason(),
-              failures);
+              failures,
+              decision.isLimitOfUser());
         }
+        candidates.reportUnready(request, present, decision.reason());
         waiting.waits(
             request,
             TimeUnit.NANOSECONDS.toMillis(deadline - nanoTicker.getAsLong()),
@@ -188,7 +201,9 @@ final class ServerChoice {
             refused
                 ? "Interpreter "
                     + request.settingName()
-                    + " waits until an unused process has ended."
+                    + (inLine
+                        ? " waits for other scheduled runs of " + request.userName() + "."
+                        : " waits until an unused process has ended.")
                 : decision.reason();
         if (!told.equals(reason)) {
           told = reason;

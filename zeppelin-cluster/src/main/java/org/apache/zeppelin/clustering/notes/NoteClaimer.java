@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -91,7 +92,7 @@ public final class NoteClaimer {
       Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
       synchronized (claims.monitor(noteId)) {
         if (!borrowed.containsKey(noteId)) {
-          return claimLocked(noteId, seen, recovery);
+          return counted(noteId, seen, recovery);
         }
       }
     }
@@ -108,6 +109,22 @@ public final class NoteClaimer {
     claim(noteId, Optional.empty(), recovery::add);
     recovery.forEach(Runnable::run);
     return !recovery.isEmpty();
+  }
+
+  private Optional<String> counted(String noteId, Optional<Entry> seen, Executor recovery)
+      throws IOException {
+    try (Operations.Attempt attempt = servers.operations().begin(Operations.Kind.OPEN, noteId)) {
+      try {
+        Optional<String> owner = claimLocked(noteId, seen, recovery);
+        attempt.succeeded();
+        return owner;
+      } catch (IOException | RuntimeException | Error e) {
+        if (notes.listed(noteId)) {
+          attempt.failed(e);
+        }
+        throw e;
+      }
+    }
   }
 
   /** Without {@link Metadata#update}, because an attempt can also fail with its session. */

@@ -1,39 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Detects a hanging remote storage of notes, such as S3. It times the saves, and a regular read.
- * The server keeps its notes, because a save that returns late could replace the edits of a next
- * owner. Thread-safe; no method blocks.
+ * Detects a hanging remote storage of notes, such as S3. It times a regular read. The server keeps
+ * its notes, because a save that returns late could replace the edits of a next owner. Thread-safe;
+ * no method blocks.
  */
 public final class StorageWatch {
 
   private static final long READ_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A save may take this many times the limit of a read, because notes can be large. */
-  private static final int SAVE_FACTOR = 6;
-
-  /** So many saves that fail in a row count like one that hangs. */
-  private static final int FAILURES = 3;
-
-  private static final long FORGET_FAILURES_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final long timeoutNanos;
   private final Executor executor;
   private final LongSupplier nanoTicker;
 
-  /** When each unfinished save began, the oldest first. */
-  private final List<Long> calls = new ArrayList<>();
-
-  private int failures;
-  private long failedNanos;
   private boolean reading;
   private long nextReadNanos;
 
@@ -50,19 +34,6 @@ public final class StorageWatch {
     this.executor = executor;
     this.nanoTicker = nanoTicker;
     this.nextReadNanos = nanoTicker.getAsLong();
-  }
-
-  /** Call this before a save. Afterwards, tell the result whether it has succeeded. */
-  public synchronized Consumer<Boolean> begin() {
-    Long began = nanoTicker.getAsLong();
-    calls.add(began);
-    return saved -> end(began, saved);
-  }
-
-  private synchronized void end(Long began, boolean saved) {
-    failures = saved ? 0 : failures + 1;
-    failedNanos = nanoTicker.getAsLong();
-    calls.remove(began);
   }
 
   /**
@@ -85,12 +56,7 @@ public final class StorageWatch {
           });
     }
     boolean before = hangs;
-    failures = now - failedNanos < FORGET_FAILURES_NANOS ? failures : 0;
-    hangs =
-        lastReadWasLate
-            || (reading && isLate(nextReadNanos - READ_EVERY_NANOS))
-            || (!calls.isEmpty() && now - calls.get(0) >= SAVE_FACTOR * timeoutNanos)
-            || failures >= FAILURES;
+    hangs = lastReadWasLate || (reading && isLate(nextReadNanos - READ_EVERY_NANOS));
     return hangs != before;
   }
 

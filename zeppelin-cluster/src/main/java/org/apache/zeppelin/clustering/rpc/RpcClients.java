@@ -67,6 +67,22 @@ public final class RpcClients implements AutoCloseable {
     return call(host, port, timeoutMillis, call, true);
   }
 
+  /** Like {@link #call}, with a connection of its own. So it also tests names and certificates. */
+  public <R> R callOnNewConnection(String host, int port, long timeoutMillis, RpcCall<R> call)
+      throws TException {
+    InetSocketAddress peer = InetSocketAddress.createUnresolved(host, port);
+    pool.opening(peer);
+    PooledConnection connection = connect(peer);
+    try {
+      connection.begin(timeoutMillis);
+      return call.call(connection.client());
+    } catch (TTransportException | TProtocolException e) {
+      throw new RpcUnreachableException(host, port, false, false, e);
+    } finally {
+      connection.close();
+    }
+  }
+
   private <R> R call(String host, int port, long timeoutMillis, RpcCall<R> call, boolean idempotent)
       throws TException {
     if (timeoutMillis <= 0) {

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,9 @@ public final class ClusterTls implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
 
+  /** Leaves time for a certificate that people have to order. */
+  private static final Duration RENEWAL_TIME = Duration.ofDays(21);
+
   private final CredentialSource source;
   private final X509ExtendedKeyManager keys;
   private final X509ExtendedTrustManager trust;
@@ -45,6 +50,8 @@ public final class ClusterTls implements AutoCloseable {
   private final long reloadMillis;
   private ScheduledExecutorService clock;
   private boolean failed;
+  private final Instant firstEnd;
+  private volatile X509Certificate expiring;
 
   private ClusterTls(
       CredentialSource source, Map<Path, String> seen, Credentials first, long reloadMillis) {
@@ -53,6 +60,8 @@ public final class ClusterTls implements AutoCloseable {
     this.keys = KeyManagerUtils.createSwappableKeyManager(first.keys());
     this.trust = TrustManagerUtils.createSwappableTrustManager(first.trust());
     this.reloadMillis = reloadMillis;
+    this.expiring = first.firstToExpire();
+    this.firstEnd = expiring.getNotAfter().toInstant();
   }
 
   /** Starts to check the files for changes. */
@@ -106,6 +115,7 @@ public final class ClusterTls implements AutoCloseable {
       Credentials next = source.load();
       KeyManagerUtils.swapKeyManager(keys, next.keys());
       TrustManagerUtils.swapTrustManager(trust, next.trust());
+      expiring = next.firstToExpire();
       failed = false;
       LOG.info("Certificates reloaded files={} {}", changed, told(next.certificate()));
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -156,6 +166,22 @@ public final class ClusterTls implements AutoCloseable {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("This JDK does not support TLS", e);
     }
+  }
+
+  /** The time until other servers refuse this server's certificate; negative after that. */
+  public Duration remaining() {
+    return Duration.between(Instant.now(), expiring.getNotAfter().toInstant());
+  }
+
+  /**
+   * True if an administrator should renew the certificate. Once it was renewed while this server
+   * ran, a short lifetime counts as intended, and only its last quarter is too late.
+   */
+  public boolean isRenewalDue() {
+    Instant end = expiring.getNotAfter().toInstant();
+    Duration quarter = Duration.between(expiring.getNotBefore().toInstant(), end).dividedBy(4);
+    return remaining().compareTo(RENEWAL_TIME) < 0
+        && (!end.isAfter(firstEnd) || remaining().compareTo(quarter) < 0);
   }
 
   /** This server's key. A reload changes it in place. */

@@ -5,8 +5,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
@@ -21,13 +25,13 @@ final class Credentials {
   // For a key store that exists in memory only.
   private static final char[] NO_PASSWORD = "unwritten".toCharArray();
 
-  private final X509Certificate certificate;
+  private final List<X509Certificate> chain;
   private final X509ExtendedKeyManager keys;
   private final X509ExtendedTrustManager trust;
 
   private Credentials(
-      X509Certificate certificate, X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
-    this.certificate = certificate;
+      List<X509Certificate> chain, X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+    this.chain = List.copyOf(chain);
     this.keys = keys;
     this.trust = trust;
   }
@@ -50,7 +54,7 @@ final class Credentials {
       for (X509Certificate authority : authorities) {
         trusted.setCertificateEntry("authority-" + n++, authority);
       }
-      return new Credentials(chain.get(0), keys(own, NO_PASSWORD), trust(trusted));
+      return new Credentials(chain, keys(own, NO_PASSWORD), trust(trusted));
     } catch (java.io.IOException e) {
       throw new GeneralSecurityException(e);
     }
@@ -59,10 +63,13 @@ final class Credentials {
   /** From existing key stores. The first private key is used. */
   static Credentials of(KeyStore own, char[] password, KeyStore trusted)
       throws GeneralSecurityException {
-    for (String alias : java.util.Collections.list(own.aliases())) {
+    for (String alias : Collections.list(own.aliases())) {
       if (own.isKeyEntry(alias)) {
-        return new Credentials(
-            (X509Certificate) own.getCertificate(alias), keys(own, password), trust(trusted));
+        X509ExtendedKeyManager keys = keys(own, password);
+        List<X509Certificate> chain = new ArrayList<>();
+        Stream.of(own.getCertificateChain(alias))
+            .forEach(each -> chain.add((X509Certificate) each));
+        return new Credentials(chain, keys, trust(trusted));
       }
     }
     throw new GeneralSecurityException("the key store has no private key");
@@ -94,7 +101,12 @@ final class Credentials {
 
   /** This server's certificate. */
   X509Certificate certificate() {
-    return certificate;
+    return chain.get(0);
+  }
+
+  /** This server's certificate, or an intermediate one if that ends earlier. */
+  X509Certificate firstToExpire() {
+    return Collections.min(chain, Comparator.comparing(X509Certificate::getNotAfter));
   }
 
   X509ExtendedKeyManager keys() {

@@ -76,11 +76,12 @@ public final class DetailsSource {
     if (due) {
       sent = true;
       sentNanos = nowNanos;
-      heartbeat.setDetails(details());
+      heartbeat.setDetails(present());
     }
   }
 
-  private ServerDetails details() {
+  /** What a heartbeat would carry now. */
+  public ServerDetails present() {
     ServerDetails details = new ServerDetails();
     for (Consumer<ServerDetails> part : parts) {
       try {

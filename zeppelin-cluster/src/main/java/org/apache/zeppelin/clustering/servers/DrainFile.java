@@ -98,30 +98,21 @@ public final class DrainFile implements Runnable {
       servers.drain(self, processes);
       return Optional.of("the drain has just begun");
     }
-    RemainingWork left = RemainingWork.read(metadata);
-    if (left.notes(self) + left.processes(self) + own.get().runs() > 0) {
-      return Optional.of("it has notes, processes or running paragraphs");
-    }
     Membership members = metadata.status().members();
-    long voters =
-        staying.stream().filter(server -> members.votes(server.id()) && hasNotes(server)).count();
-    if (!members.votes(self) || voters >= members.majority()) {
+    StopDecision stop = StopDecision.of(self, all, members, RemainingWork.read(metadata));
+    // Nobody reads a warning here, so only a safe stop goes ahead.
+    if (stop.verdict() == StopDecision.Verdict.SAFE) {
       return Optional.empty();
     }
     // A pod that stops gets no new file of members, so it would remove nobody as the leader.
-    if (metadata.status().leading()) {
+    if (stop.verdict() != StopDecision.Verdict.BUSY && metadata.status().leading()) {
       staying.stream().map(ServerView::id).filter(members::votes).findFirst().ifPresent(lead);
     }
-    return Optional.of("no majority of the voters would be online with all notes");
+    return Optional.of(stop.reason());
   }
 
   private Drain processes() throws IOException {
     String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
     return text.equals("restart") ? Drain.RESTART : Drain.STAY;
-  }
-
-  /** A server with a shared storage reports no notes. */
-  private static boolean hasNotes(ServerView server) {
-    return server.load().filter(l -> !l.isSetNotes() || l.getNotes().isComplete()).isPresent();
   }
 }

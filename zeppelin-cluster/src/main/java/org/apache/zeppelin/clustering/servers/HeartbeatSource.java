@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -47,6 +48,7 @@ public final class HeartbeatSource {
 
   private final DetailsSource details = new DetailsSource();
   private final CpuHistory history = new CpuHistory();
+  private final Operations operations;
 
   HeartbeatSource(String server, Supplier<Load> sampler, Config settings, LongSupplier nanoTicker) {
     this.server = server;
@@ -55,6 +57,7 @@ public final class HeartbeatSource {
         new ResourceWindow(TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.LOAD_WINDOW_MS)));
     this.format = settings.get(Format.ACCEPTED);
     this.nanoTicker = nanoTicker;
+    this.operations = new Operations(nanoTicker);
   }
 
   /**
@@ -101,6 +104,10 @@ public final class HeartbeatSource {
     this.notes.source = () -> Optional.of(notes.get());
   }
 
+  Operations operations() {
+    return operations;
+  }
+
   DetailsSource details() {
     return details;
   }
@@ -127,6 +134,7 @@ public final class HeartbeatSource {
     }
     notes.changed();
     notes.last.ifPresent(load::setNotes);
+    operations.failing().forEach(load::addToFailing);
     Heartbeat heartbeat = new Heartbeat(server, session, load, number).setFormat(format);
     if (known != number) {
       heartbeat.setProcesses(processes.last).setAttached(attached.last).setRuns(runs.last);

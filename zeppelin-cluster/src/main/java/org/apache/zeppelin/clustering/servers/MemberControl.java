@@ -2,14 +2,10 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 
 /**
  * Adds and removes members, and changes the leader, at the request of an administrator. Rejects
@@ -50,19 +46,12 @@ public final class MemberControl {
 
   /** Removes a server that is stopped, or drained and empty. */
   public void remove(String server) {
-    Map<String, ServerView> views =
-        servers.list().stream().collect(Collectors.toMap(ServerView::id, Function.identity()));
+    List<ServerView> views = servers.list();
     requireMember(server);
-    requireUnused(server, views.get(server));
     Membership rest = members.present().without(server, listener -> false, Membership.MAX_VOTERS);
-    long there = rest.voters().stream().filter(voter -> isThere(views.get(voter))).count();
-    if (there < rest.majority()) {
-      throw new ServerChangeException(
-          "Server "
-              + server
-              + " cannot be removed: of the remaining voters ("
-              + String.join(", ", rest.voters())
-              + ") no majority is online");
+    StopDecision stop = StopDecision.of(server, views, rest, RemainingWork.read(metadata));
+    if (!stop.allows()) {
+      throw new ServerChangeException("Server " + server + " cannot be removed: " + stop.reason());
     }
     if (!notesSafe.test(server, rest.voters())) {
       throw new ServerChangeException(
@@ -90,37 +79,6 @@ public final class MemberControl {
     if (!members.present().contains(server)) {
       throw new ServerChangeException(
           "Server " + server + " is not a member of the cluster. Members: " + members.present());
-    }
-  }
-
-  private static boolean isThere(ServerView server) {
-    return server != null && server.state() != ServerState.OFFLINE;
-  }
-
-  private void requireUnused(String server, ServerView view) {
-    if (!isThere(view)) {
-      return;
-    }
-    if (view.state() != ServerState.DRAINING) {
-      throw new ServerChangeException(
-          "Server "
-              + server
-              + " is in use: drain it first (POST /api/cluster/servers/"
-              + server
-              + "/drain), or stop it");
-    }
-    RemainingWork left = RemainingWork.read(metadata);
-    if (left.notes(server) + left.processes(server) + view.runs() > 0) {
-      throw new ServerChangeException(
-          "Server "
-              + server
-              + " still has "
-              + left.notes(server)
-              + " notes, "
-              + left.processes(server)
-              + " processes and "
-              + view.runs()
-              + " running paragraphs: wait until it has none");
     }
   }
 }

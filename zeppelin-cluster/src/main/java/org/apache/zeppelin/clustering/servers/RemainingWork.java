@@ -11,6 +11,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 /** Notes and interpreter processes that the servers still have, at one moment. Immutable. */
 public final class RemainingWork {
 
+  public static final RemainingWork NONE = new RemainingWork(List.of(), List.of());
+
   private final List<Entry> notes;
   private final List<Entry> processes;
 

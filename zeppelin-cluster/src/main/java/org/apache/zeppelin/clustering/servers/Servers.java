@@ -6,10 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -36,6 +38,8 @@ public final class Servers implements AutoCloseable {
   /** Prefix of the servers' keys in the metadata. The server id follows. */
   public static final String KEY_PREFIX = Keys.SERVER_PREFIX;
 
+  private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(25);
+
   private final Metadata metadata;
   private final ServerIdentity identity;
   private final HeartbeatSource heartbeats;
@@ -46,6 +50,8 @@ public final class Servers implements AutoCloseable {
       new ScheduleClock(System::nanoTime, System::currentTimeMillis);
   private final ServerDirectory directory;
   private final OwnDrain drain;
+  private final LongSupplier nanoTicker;
+  private volatile long startNanos;
   private Watch drainWatch;
   private boolean started;
   private boolean closed;
@@ -69,6 +75,8 @@ public final class Servers implements AutoCloseable {
     this.metadata = Objects.requireNonNull(metadata, "metadata");
     this.identity = Objects.requireNonNull(identity, "identity");
     this.heartbeats = new HeartbeatSource(identity.id(), sampler, settings, nanoTicker);
+    this.nanoTicker = nanoTicker;
+    this.startNanos = nanoTicker.getAsLong();
     this.drain = new OwnDrain(identity);
     this.session =
         new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, nanoTicker);
@@ -82,7 +90,20 @@ public final class Servers implements AutoCloseable {
       throw new IllegalStateException("Already started or closed");
     }
     started = true;
+    startNanos = nanoTicker.getAsLong();
     session.addListener(waiting);
+    session.addListener(
+        new SessionListener() {
+          @Override
+          public void onSessionOpened(String opened) {
+            operations().forget();
+          }
+
+          @Override
+          public void onRecovered(String renewed) {
+            operations().forget();
+          }
+        });
     drainWatch = metadata.watch(drain);
     drain.startFrom(drainWatch.start());
     session.start();
@@ -156,6 +177,12 @@ public final class Servers implements AutoCloseable {
     session.giveUp(ownSession, reason);
   }
 
+  /** True before the first session, unless opening it takes unusually long. */
+  public boolean isStarting() {
+    return state() == ServerLease.State.NONE
+        && nanoTicker.getAsLong() - startNanos < STARTING_NANOS;
+  }
+
   /** Returns the state of this server's session. */
   public ServerLease.State state() {
     return session.state();
@@ -225,9 +252,25 @@ public final class Servers implements AutoCloseable {
     return directory.loads();
   }
 
+  /** True if all servers that run report this value of the fact. Blocks; never fails. */
+  public boolean allReport(String fact, String value) {
+    ClusterStatus status = status();
+    long same =
+        status.loads().stream()
+            .filter(load -> load.isSetDetails() && load.getDetails().isSetFacts())
+            .filter(load -> value.equals(load.getDetails().getFacts().get(fact)))
+            .count();
+    return status.majority() && same > 0 && same == status.metadata().list(KEY_PREFIX).size();
+  }
+
   /** Takes the sources of what this server reports to the leader. */
   public HeartbeatSource heartbeats() {
     return heartbeats;
+  }
+
+  /** Counts what fails for the users of this server. Heartbeats carry the result. */
+  public Operations operations() {
+    return heartbeats.operations();
   }
 
   /** Sends data that only people read to the leader. */

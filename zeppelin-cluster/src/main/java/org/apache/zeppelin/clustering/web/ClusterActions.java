@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
@@ -30,7 +29,8 @@ public final class ClusterActions {
 
   private final Servers servers;
   private final MemberControl members;
-  private final ToIntFunction<String> endLogins;
+  private final DepartedUsers departed;
+  private final StoredCredentials credentials;
   private final Backup backup;
   private final Supplier<Import> imports;
   private final ProcessActions processes;
@@ -63,19 +63,20 @@ public final class ClusterActions {
   }
 
   /**
-   * @param endLogins ends all logins of a user on all servers and returns their number
    * @param imports fails if the cluster cannot import notes now
    */
   public ClusterActions(
       Servers servers,
       MemberControl members,
-      ToIntFunction<String> endLogins,
+      DepartedUsers departed,
+      StoredCredentials credentials,
       Backup backup,
       Supplier<Import> imports,
       ProcessActions processes,
       Notices notices,
       int maxFileBytes) {
-    this.endLogins = endLogins;
+    this.departed = departed;
+    this.credentials = credentials;
     this.servers = servers;
     this.members = members;
     this.backup = backup;
@@ -104,7 +105,7 @@ public final class ClusterActions {
    * @param path the path after {@code cluster/}
    * @param body JSON, or empty
    * @param who the administrator, as the subject of a sentence
-   * @return empty if the path or the login does not exist
+   * @return empty if the path does not exist
    * @throws IOException if the request failed, with a message for the user
    * @throws IllegalArgumentException if the body is invalid, with a message for the user
    * @throws org.apache.zeppelin.clustering.servers.ServerChangeException if the state of the
@@ -123,6 +124,16 @@ public final class ClusterActions {
     }
     if (post && path.equals("backup")) {
       return Optional.of(backUp(directory(new JsonBody(body))));
+    }
+    String[] parts = path.split("/", 2);
+    if (!post && parts.length == 2 && !parts[1].isEmpty()) {
+      if (parts[0].equals("logins")) {
+        return Optional.of(departed.lockOut(parts[1]));
+      } else if (parts[0].equals("schedules")) {
+        return Optional.of(departed.endSchedule(parts[1]));
+      } else if (path.equals("credentials/unreadable")) {
+        return Optional.of(credentials.discardUnreadable());
+      }
     }
     return change(method, path, body) ? Optional.of(Outcome.DONE) : Optional.empty();
   }
@@ -272,9 +283,7 @@ public final class ClusterActions {
   private boolean change(String method, String path, byte[] body) throws IOException {
     String[] parts = path.split("/");
     boolean post = method.equals("POST");
-    if (!post && parts.length > 1 && parts[0].equals("logins")) {
-      return endLogins.applyAsInt(path.substring("logins/".length())) > 0;
-    }
+
     if (parts.length == 3 && parts[0].equals("servers") && parts[2].equals("drain")) {
       if (post) {
         servers.drain(parts[1], drain(new JsonBody(body)));

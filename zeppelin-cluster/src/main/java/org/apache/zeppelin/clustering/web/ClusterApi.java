@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -99,12 +101,13 @@ public final class ClusterApi {
   private List<ServerJson> servers() {
     List<ServerView> views = servers.list();
     boolean drained = views.stream().anyMatch(view -> view.drain().isPresent());
-    Optional<RemainingWork> left =
-        drained ? Optional.of(RemainingWork.read(metadata)) : Optional.empty();
+    RemainingWork left = drained ? RemainingWork.read(metadata) : RemainingWork.NONE;
+    List<ServerView> running = new ArrayList<>(views);
+    running.removeIf(view -> view.state() == ServerState.OFFLINE);
     Membership members = metadata.status().members();
     List<ServerLoad> loads = drained ? servers.loads().getServers() : List.of();
     return views.stream()
-        .map(view -> new ServerJson(view, members, left, loads))
+        .map(view -> new ServerJson(view, running, members, left, loads))
         .collect(Collectors.toList());
   }
 

@@ -24,9 +24,6 @@ final class EventSentences {
   private static final String PROCESS = "process";
   private static final String STORAGE = "storage";
 
-  /** The reason that a server gives when it ends its own session. */
-  private static final String STOPPED = "the server was stopped";
-
   private final LogStep step;
   private final UnaryOperator<String> names;
   private final Map<String, Long> silentSince;
@@ -59,6 +56,9 @@ final class EventSentences {
       sentences.storage(
           change.before.map(EntryValue::getStore), change.after.map(EntryValue::getStore));
     }
+    for (LogStep.Change change : step.changes(LogStep.LEADER)) {
+      change.after.ifPresent(after -> sentences.leader(change.before, after));
+    }
     return sentences.events;
   }
 
@@ -73,7 +73,7 @@ final class EventSentences {
       add(
           SERVER,
           id,
-          reason.equals(STOPPED)
+          reason.equals(LogStep.STOPPED)
               ? name + " was stopped." + notes(id)
               : name + " stopped answering." + sentence(reason) + notes(id));
     } else if (before.isEmpty()) {
@@ -92,6 +92,13 @@ final class EventSentences {
     } else if (before.get().getState() != after.get().getState()) {
       drain(id, name, after.get());
     }
+  }
+
+  private void leader(Optional<EntryValue> before, EntryValue after) {
+    String id = after.getLock().getOwner();
+    String former =
+        before.map(it -> " instead of " + names.apply(it.getLock().getOwner())).orElse("");
+    add(SERVER, id, names.apply(id) + " became the leader" + former + ".");
   }
 
   private void drain(String id, String name, ServerEntry now) {

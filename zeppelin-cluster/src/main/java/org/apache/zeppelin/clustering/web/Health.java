@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunLimits;
+import org.apache.zeppelin.clustering.servers.StopDecision;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
@@ -37,7 +38,7 @@ final class Health {
   /**
    * Returns at least one statement, the most urgent first.
    *
-   * @param further the statements of {@link InstallHealth} and {@link #lateRuns}
+   * @param further the other statements that {@link HealthReport} has found
    */
   static List<Statement> of(HealthInput cluster, List<Statement> further) {
     List<Statement> statements = new ArrayList<>();
@@ -122,6 +123,16 @@ final class Health {
           }
         });
     return statements;
+  }
+
+  /** A wait is no failure, but not all is well for these users. */
+  static Statement waitingStarts(int starts) {
+    return Statement.of(
+        Level.INFO,
+        Words.count(starts, "interpreter process")
+            + (starts == 1 ? " waits" : " wait")
+            + " for a server.",
+        "Their paragraphs start when there is room. The list of processes has the reasons.");
   }
 
   /** Names no note, because all users see these statements. */
@@ -225,9 +236,14 @@ final class Health {
             ? "If it fails too, "
             : allVote ? "If one of them fails too, " : "If another server with a vote fails, ";
     String names = Words.names(silent, "and");
+    boolean planned = cluster.restarting.containsAll(silent) && writersToSpare(cluster) >= 0;
+    String state =
+        planned
+            ? (silent.size() == 1 ? " is" : " are") + " away for a restart."
+            : (silent.size() == 1 ? " does" : " do") + " not answer.";
     return Statement.of(
-        Level.WARNING,
-        names + (silent.size() == 1 ? " does not answer." : " do not answer."),
+        planned ? Level.INFO : Level.WARNING,
+        names + state,
         writersToSpare(cluster) < 0 && !cluster.disks.isEmpty()
             ? "Too few of the other servers have a working disk."
             : "Work goes on with "
@@ -252,6 +268,10 @@ final class Health {
                 .silence
                 .map(time -> " The lists show what was known " + Words.time(time) + " ago.")
                 .orElse("");
+    if (missing <= 0 && cluster.restarting.contains(cluster.answering)) {
+      return Statement.of(
+          Level.INFO, cluster.answering + " is starting.", "Its users can work in some seconds.");
+    }
     if (missing <= 0 && cluster.silence.filter(time -> time.compareTo(SLOW) < 0).isPresent()) {
       return Statement.of(
           Level.INFO,
@@ -292,11 +312,9 @@ final class Health {
 
   private static Statement drain(Server server, Drain left) {
     if (left.notes == 0 && left.processes == 0 && left.runs == 0) {
-      return Statement.of(
-          Level.INFO,
-          server.name + " is empty. You can stop it now.",
-          "The other servers have its notes and processes.");
+      return empty(server.name, left.stop);
     }
+    boolean unsafe = left.stop.verdict() == StopDecision.Verdict.UNSAFE;
     List<String> parts = new ArrayList<>();
     part(left.notes, "note").ifPresent(parts::add);
     part(left.processes, "process").ifPresent(parts::add);
@@ -306,8 +324,20 @@ final class Health {
     return Statement.of(
         Level.INFO,
         server.name + " is being drained: " + String.join(" and ", parts) + " left.",
-        waitsFor(left) + " You can then stop " + server.name + ".",
+        waitsFor(left)
+            + (unsafe
+                ? " Do not stop it: " + left.stop.reason()
+                : " You can then stop " + server.name)
+            + ".",
         left.awaited.stream().map(it -> "The drain waits for " + it + ".").toArray(String[]::new));
+  }
+
+  private static Statement empty(String server, StopDecision stop) {
+    String reason = stop.reason().isEmpty() ? "" : " But " + stop.reason() + ".";
+    return Statement.of(
+        stop.verdict() == StopDecision.Verdict.UNSAFE ? Level.WARNING : Level.INFO,
+        server + " is empty. " + (stop.allows() ? "You can stop it now." : "Do not stop it yet."),
+        "The other servers have its notes and processes." + reason);
   }
 
   private static Optional<String> part(int number, String noun) {

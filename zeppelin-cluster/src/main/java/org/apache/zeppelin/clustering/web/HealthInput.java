@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.DiskState;
@@ -17,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.StopDecision;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
@@ -33,6 +35,9 @@ final class HealthInput {
   /** The slow and hanging disks, by the name of their server. */
   final Map<String, DiskState> disks;
 
+  /** The names of the servers that are away for a planned restart, or have just been started. */
+  final Set<String> restarting;
+
   /**
    * @param answering name of the server that answers
    * @param servers all members
@@ -41,7 +46,7 @@ final class HealthInput {
    */
   HealthInput(
       String answering, List<Server> servers, boolean majority, Optional<Duration> silence) {
-    this(answering, servers, majority, silence, Map.of());
+    this(answering, servers, majority, silence, Map.of(), Set.of());
   }
 
   private HealthInput(
@@ -49,8 +54,10 @@ final class HealthInput {
       List<Server> servers,
       boolean majority,
       Optional<Duration> silence,
-      Map<String, DiskState> disks) {
+      Map<String, DiskState> disks,
+      Set<String> restarting) {
     this.disks = disks;
+    this.restarting = restarting;
     this.answering = answering;
     this.servers = List.copyOf(servers);
     this.majority = majority;
@@ -64,7 +71,11 @@ final class HealthInput {
   HealthInput withDisks(Map<String, DiskState> byId, UnaryOperator<String> name) {
     Map<String, DiskState> named = new TreeMap<>();
     byId.forEach((id, disk) -> named.put(name.apply(id), disk));
-    return new HealthInput(answering, servers, majority, silence, named);
+    return new HealthInput(answering, servers, majority, silence, named, restarting);
+  }
+
+  HealthInput withRestarting(Set<String> names) {
+    return new HealthInput(answering, servers, majority, silence, disks, Set.copyOf(names));
   }
 
   boolean hangs(Server server) {
@@ -89,6 +100,9 @@ final class HealthInput {
       long drainWaitMillis,
       long nowMillis) {
     RemainingWork work = RemainingWork.of(status.metadata());
+    List<ServerView> running = running(status, unreachable);
+    Function<ServerView, StopDecision> stop =
+        server -> StopDecision.of(server.id(), running, members, work, names::get);
     List<Server> servers =
         status.servers().stream()
             .filter(server -> members.contains(server.id()))
@@ -97,10 +111,18 @@ final class HealthInput {
                     new Server(
                         names.get(server.id()),
                         members.votes(server.id()),
-                        answers(server, status.majority(), unreachable),
+                        running.contains(server),
                         server
                             .drain()
-                            .map(any -> drain(server, work, status, drainWaitMillis, nowMillis)),
+                            .map(
+                                any ->
+                                    drain(
+                                        server,
+                                        work,
+                                        stop.apply(server),
+                                        status,
+                                        drainWaitMillis,
+                                        nowMillis)),
                         server.load().map(Load::getNotes),
                         disk(server, status)))
             .collect(Collectors.toList());
@@ -108,8 +130,14 @@ final class HealthInput {
   }
 
   /** Without a majority, no session ends, so that only the connections tell who is silent. */
-  static boolean answers(ServerView server, boolean majority, Set<String> unreachable) {
-    return majority ? server.state() != ServerState.OFFLINE : !unreachable.contains(server.id());
+  static List<ServerView> running(ClusterStatus status, Set<String> unreachable) {
+    return status.servers().stream()
+        .filter(
+            server ->
+                status.majority()
+                    ? server.state() != ServerState.OFFLINE
+                    : !unreachable.contains(server.id()))
+        .collect(Collectors.toList());
   }
 
   private static Optional<ServerDetails> disk(ServerView server, ClusterStatus status) {
@@ -123,6 +151,7 @@ final class HealthInput {
   private static Drain drain(
       ServerView server,
       RemainingWork work,
+      StopDecision stop,
       ClusterStatus status,
       long waitMillis,
       long nowMillis) {
@@ -133,7 +162,8 @@ final class HealthInput {
         work.processes(server.id()),
         server.runs(),
         Duration.ofMillis(began + waitMillis - nowMillis),
-        ServerJson.awaited(server.id(), status.loads()));
+        ServerJson.awaited(server.id(), status.loads()),
+        stop);
   }
 
   /** One member. Immutable. */
@@ -177,11 +207,20 @@ final class HealthInput {
     /** The processes that delay the drain, with the reasons. */
     final List<String> awaited;
 
+    final StopDecision stop;
+
     /**
      * @param runs number of paragraphs that the server runs
      * @param rest time until the server also gives away what is in use; negative after that
      */
-    Drain(int notes, int processes, int runs, Duration rest, List<String> awaited) {
+    Drain(
+        int notes,
+        int processes,
+        int runs,
+        Duration rest,
+        List<String> awaited,
+        StopDecision stop) {
+      this.stop = stop;
       this.notes = notes;
       this.processes = processes;
       this.runs = runs;

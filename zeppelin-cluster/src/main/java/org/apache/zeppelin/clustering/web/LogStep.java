@@ -11,9 +11,18 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.servers.Drain;
 
 /** The changes of one log entry that matter for events. Used by one thread. */
 final class LogStep {
+
+  /** Has the id of the last leader. */
+  static final String LEADER = Keys.LOCK_PREFIX + "leader";
+
+  /** The reason that a server gives when it ends its own session. */
+  static final String STOPPED = "the server was stopped";
+
+  private static final long NOT_YET = Long.MAX_VALUE;
 
   final long index;
   final long timeMillis;
@@ -60,7 +69,8 @@ final class LogStep {
     return key.startsWith(Keys.SERVER_PREFIX)
         || key.startsWith(Keys.PROCESS_PREFIX)
         || key.startsWith(Keys.NOTE_PREFIX)
-        || key.equals(Keys.NOTE_STORE);
+        || key.equals(Keys.NOTE_STORE)
+        || key.equals(LEADER);
   }
 
   void ended(Session session, String reason) {
@@ -73,16 +83,34 @@ final class LogStep {
         .collect(Collectors.toList());
   }
 
-  /** Updates the times since when servers have no session. */
-  void sessions(Map<String, Long> silentSince) {
+  /**
+   * Updates the times since when servers have no session.
+   *
+   * @param plannedStops when drained servers were stopped in an orderly way. The log can be a
+   *     little behind or ahead of a status, so an entry begins with the drain and outlasts the
+   *     return.
+   */
+  void sessions(Map<String, Long> silentSince, Map<String, Long> plannedStops) {
     for (Change change : changes(Keys.SERVER_PREFIX)) {
       String server = change.key.substring(Keys.SERVER_PREFIX.length());
       if (change.after.isPresent()) {
         silentSince.remove(server);
+        plannedStops.remove(server, NOT_YET);
+        if (isDrained(change.after)) {
+          plannedStops.put(server, NOT_YET);
+        }
       } else {
         silentSince.put(server, timeMillis);
+        plannedStops.remove(server);
+        if (STOPPED.equals(ended.get(server)) && isDrained(change.before)) {
+          plannedStops.put(server, timeMillis);
+        }
       }
     }
+  }
+
+  private static boolean isDrained(Optional<EntryValue> server) {
+    return server.flatMap(value -> Drain.of(value.getServer())).isPresent();
   }
 
   /** Returns why the session of the server has ended; empty if it has not. */

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.probe.PortRange;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
-import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.words.Words;
 
 /** The part of {@link Health} about what working servers cannot reach. Pure functions. */
@@ -18,13 +17,9 @@ final class ReachHealth {
   /**
    * Only the steps have addresses, because only administrators see the steps.
    *
-   * @param names names of the servers that are online, by id
+   * @param reports of the servers that are online, by name
    */
-  static List<Statement> of(List<ServerLoad> loads, Map<String, String> names) {
-    Map<String, ServerDetails> reports = new TreeMap<>();
-    loads.stream()
-        .filter(load -> load.isSetDetails() && names.containsKey(load.getServer()))
-        .forEach(load -> reports.put(names.get(load.getServer()), load.getDetails()));
+  static List<Statement> of(Map<String, ServerDetails> reports) {
     List<String> waiting = new ArrayList<>();
     Map<String, List<String>> blocked = new TreeMap<>();
     reports.forEach(
@@ -56,7 +51,6 @@ final class ReachHealth {
         "Check the storage in zeppelin.notebook.storage, and the network from "
             + servers
             + " to it.",
-        "If the storage refuses saves, the logs of the servers have the reason.",
         "If the storage is only slow, raise zeppelin.cluster.disk.timeout.ms.");
   }
 

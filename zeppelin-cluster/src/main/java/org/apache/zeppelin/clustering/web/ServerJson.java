@@ -3,11 +3,14 @@ package org.apache.zeppelin.clustering.web;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.StopDecision;
+import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
@@ -50,11 +53,24 @@ final class ServerJson {
   /** Work that remains on the server; null if the server is not drained. */
   final Remaining left;
 
+  /** Whether the server can be stopped now; null if it does not answer. */
+  final Stop stop;
+
+  /** The operations that keep failing on the server; null if there are none. */
+  final Set<String> failing;
+
   /** On the disk of the server; null if the servers share a storage, or if unknown. */
   final Notes notes;
 
+  /**
+   * @param running the servers that answer
+   */
   ServerJson(
-      ServerView server, Membership members, Optional<RemainingWork> work, List<ServerLoad> loads) {
+      ServerView server,
+      List<ServerView> running,
+      Membership members,
+      RemainingWork work,
+      List<ServerLoad> loads) {
     Load load = server.load().orElseGet(() -> new Load(0, 0, 0, 0));
     this.id = server.id();
     this.host = server.host();
@@ -71,10 +87,19 @@ final class ServerJson {
     this.processes = server.processes();
     this.drain = server.drain().map(kind -> kind.name().toLowerCase(Locale.ROOT)).orElse(null);
     this.left =
-        drain == null || work.isEmpty()
+        drain == null
             ? null
-            : new Remaining(
-                work.get().notes(id), work.get().processes(id), server.runs(), awaited(id, loads));
+            : new Remaining(work.notes(id), work.processes(id), server.runs(), awaited(id, loads));
+    this.stop =
+        running.contains(server)
+            ? new Stop(StopDecision.of(id, running, members, work, each -> each))
+            : null;
+    this.failing =
+        load.isSetFailing()
+            ? load.getFailing().stream()
+                .map(FailingOperation::getOperation)
+                .collect(Collectors.toCollection(TreeSet::new))
+            : null;
     this.notes = load.isSetNotes() ? new Notes(load.getNotes()) : null;
   }
 
@@ -90,6 +115,17 @@ final class ServerJson {
         .map(process -> process.getKey() + " (" + process.getValue().getAwaitedWork() + ")")
         .sorted()
         .collect(Collectors.toList());
+  }
+
+  /** See {@link StopDecision}. */
+  static final class Stop {
+    final String verdict;
+    final String reason;
+
+    Stop(StopDecision decision) {
+      this.verdict = decision.verdict().name().toLowerCase(Locale.ROOT);
+      this.reason = decision.reason();
+    }
   }
 
   /** State of the notes on the disk of a server. */

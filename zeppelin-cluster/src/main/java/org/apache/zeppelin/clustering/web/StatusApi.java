@@ -6,36 +6,27 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
-import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
-import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 
 /**
  * Answers {@code GET /api/cluster/status}. Without a majority, the answer has the last state that
@@ -48,31 +39,26 @@ public final class StatusApi {
   private static final String EVENTS = "events";
   private static final int NEWEST = 50;
 
-  private final InstallHealth install = new InstallHealth();
   private final Metadata metadata;
   private final Servers servers;
   private final Permitted readers;
   private final Function<String, Optional<String>> paths;
-  private final Optional<OwnStorage> storage;
-  private final Supplier<List<Run>> lateRuns;
+  private final HealthReport health;
   private final Timeline timeline;
   private final Notices notices;
   private final HomeRequests homes;
   private final BooleanSupplier stillLoggedIn;
   private final String adminRole;
-  private final long drainWaitMillis;
+
   private final LongSupplier wallMillis;
 
   /**
    * @param readers selects the notes that a user may read
    * @param paths returns the path of a note; must not block
-   * @param storage empty if the servers share a storage
-   * @param lateRuns returns the runs that are overdue or wait too long; must not block
    * @param timeline latest events of the cluster
    * @param notices has the message of the administrators
    * @param stillLoggedIn returns whether the login of the present call has not ended meanwhile
    * @param adminRole name of the administrators' role
-   * @param drainWaitMillis how long a drained server keeps what is in use
    * @param wallMillis wall clock
    */
   public StatusApi(
@@ -80,27 +66,24 @@ public final class StatusApi {
       Servers servers,
       Permitted readers,
       Function<String, Optional<String>> paths,
-      Optional<OwnStorage> storage,
-      Supplier<List<Run>> lateRuns,
+      HealthReport health,
       Timeline timeline,
       Notices notices,
       HomeRequests homes,
       BooleanSupplier stillLoggedIn,
       String adminRole,
-      long drainWaitMillis,
       LongSupplier wallMillis) {
     this.metadata = metadata;
     this.servers = servers;
     this.readers = readers;
     this.paths = paths;
-    this.storage = storage;
-    this.lateRuns = lateRuns;
+    this.health = health;
     this.timeline = timeline;
     this.notices = notices;
     this.homes = homes;
     this.stillLoggedIn = stillLoggedIn;
     this.adminRole = adminRole;
-    this.drainWaitMillis = drainWaitMillis;
+
     this.wallMillis = wallMillis;
   }
 
@@ -136,31 +119,6 @@ public final class StatusApi {
     }
   }
 
-  /** Heartbeats do not have the plain copy, so each server reports only its own. */
-  private List<Statement> withBackups(List<Statement> health, Map<String, String> names, long now) {
-    String self = names.get(servers.id());
-    List<Statement> all = new ArrayList<>(health);
-    storage.ifPresent(
-        own -> own.backups().forEach(report -> all.add(BackupHealth.of(report, names, now))));
-    storage
-        .flatMap(OwnStorage::plainCopyProblem)
-        .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
-    storage
-        .flatMap(OwnStorage::mirror)
-        .ifPresent(
-            mirror -> {
-              GitMirror.State last = mirror.state();
-              String server = names.getOrDefault(last.server(), last.server());
-              all.add(BackupHealth.mirror(mirror.delay(), server, last.failure()));
-            });
-    if (all.stream().anyMatch(statement -> statement.level() == Statement.Level.WARNING)) {
-      all.removeIf(
-          statement -> statement.level() == Statement.Level.OK && health.contains(statement));
-    }
-    all.sort(Comparator.comparing(Statement::level));
-    return all;
-  }
-
   private JsonObject status(Asker asker, boolean admin) {
     ClusterStatus status = servers.status();
     MetadataStatus raft = metadata.status();
@@ -177,41 +135,7 @@ public final class StatusApi {
         .age()
         .ifPresent(
             age -> body.addProperty("asOf", Instant.ofEpochMilli(now - age.toMillis()).toString()));
-    Collection<String> ids = new ArrayList<>(raft.servers());
-    ids.add(servers.id());
-    Map<String, String> names = admin ? ServerNames.hosts(ids) : ServerNames.numbers(ids);
-    Map<String, String> members = new HashMap<>(names);
-    members.keySet().removeIf(id -> !raft.members().contains(id));
-    List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
-    further.addAll(Health.accounts(TokenRefusals.usersByServer(status.metadata()), members));
-    further.addAll(
-        ClockHealth.of(status.loads(), members, servers.scheduleClock().now().isPresent()));
-    further.addAll(Health.lateRuns(lateRuns.get()));
-    Map<String, String> online = new HashMap<>(members);
-    online.keySet().removeIf(id -> status.metadata().get(Keys.server(id)).isEmpty());
-    further.addAll(ReachHealth.of(status.loads(), online));
-    List<Statement> health =
-        new ArrayList<>(
-            Health.of(
-                HealthInput.of(
-                        status,
-                        servers.id(),
-                        names,
-                        raft.members(),
-                        unreachable,
-                        drainWaitMillis,
-                        now)
-                    .withDisks(raft.disks(), id -> names.getOrDefault(id, "a former member")),
-                further));
-    if (!raft.foreign().isEmpty()) {
-      List<String> foreign =
-          raft.foreign().stream()
-              .map(id -> names.getOrDefault(id, "A server"))
-              .collect(Collectors.toList());
-      health.add(0, Health.foreign(names.get(servers.id()), foreign, status.majority()));
-    }
-    body.add(
-        "health", GSON.toJsonTree(admin ? withBackups(health, names, now) : withoutSteps(health)));
+    body.add("health", GSON.toJsonTree(health.of(status, raft, admin, now)));
     if (admin) {
       // Last, because the first statement is the verdict.
       homes
@@ -227,10 +151,6 @@ public final class StatusApi {
     body.add("notes", lists.notes(paths));
     notices.current().ifPresent(notice -> body.add("notice", GSON.toJsonTree(notice)));
     return body;
-  }
-
-  private static List<Statement> withoutSteps(List<Statement> health) {
-    return health.stream().map(Statement::withoutSteps).collect(Collectors.toList());
   }
 
   private Viewer viewer(Asker asker, boolean admin, ClusterStatus status) {

@@ -66,12 +66,13 @@ final class StatusLists {
   JsonArray servers(
       Membership members, Set<String> unreachable, Timeline timeline, long nowMillis) {
     RemainingWork work = RemainingWork.of(status.metadata());
+    List<ServerView> running = HealthInput.running(status, unreachable);
     JsonArray all = new JsonArray();
     for (ServerView server : status.servers()) {
       JsonObject json =
-          GSON.toJsonTree(new ServerJson(server, members, Optional.of(work), status.loads()))
+          GSON.toJsonTree(new ServerJson(server, running, members, work, status.loads()))
               .getAsJsonObject();
-      if (!HealthInput.answers(server, status.majority(), unreachable)) {
+      if (!running.contains(server)) {
         json.addProperty("state", ServerState.OFFLINE.name());
         long since = timeline.silentSince(server.id()).orElseGet(() -> last(server, nowMillis));
         json.addProperty("since", ClusterApi.time(since));

@@ -11,8 +11,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
@@ -26,6 +30,9 @@ public final class Timeline implements MetadataListener {
   private final Supplier<List<String>> members;
   private final Deque<EventJson> events = new ArrayDeque<>();
   private final Map<String, Long> silentSince = new HashMap<>();
+
+  /** See {@link LogStep#sessions}. */
+  private final Map<String, Long> plannedStops = new HashMap<>();
 
   /** Changes of the log entry that is being received; null in a snapshot, which has no times. */
   private LogStep step;
@@ -47,6 +54,8 @@ public final class Timeline implements MetadataListener {
       long index, String key, Optional<Entry> before, Optional<Entry> after) {
     if (step != null) {
       step.changed(key, before, after);
+    } else {
+      plannedStops.clear();
     }
   }
 
@@ -72,7 +81,7 @@ public final class Timeline implements MetadataListener {
     while (events.size() > MOST) {
       events.removeFirst();
     }
-    step.sessions(silentSince);
+    step.sessions(silentSince, plannedStops);
     step = null;
   }
 
@@ -86,6 +95,27 @@ public final class Timeline implements MetadataListener {
     List<EventJson> newest = new ArrayList<>();
     events.descendingIterator().forEachRemaining(newest::add);
     return newest.subList(0, Math.min(most, newest.size()));
+  }
+
+  /** Returns the servers whose absence is planned, without stops up to this time of the leader. */
+  synchronized List<String> stoppedAfterDrain(long millis) {
+    return plannedStops.keySet().stream()
+        .filter(id -> plannedStops.get(id) > millis)
+        .collect(Collectors.toList());
+  }
+
+  /**
+   * On the leader, writes its id to the log if another server led before. The log has no other
+   * trace of an election. Call this about once a second. Does not block.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that has failed.
+  public static void recordLeader(Metadata metadata) {
+    Optional<Entry> last = metadata.local().get(LogStep.LEADER);
+    EntryValue self = EntryValue.lock(new LockEntry(metadata.serverId(), ""));
+    if (metadata.status().leading() && !last.map(Entry::getValue).equals(Optional.of(self))) {
+      metadata.commit(
+          List.of(EntryCommands.set(LogStep.LEADER, EntryCommands.version(last), self)));
+    }
   }
 
   /** Returns when the session of the server ended, by the leader's clock; empty if unknown. */

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
+import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -224,7 +225,11 @@ final class ClusterMember
             System::nanoTime);
 
     this.saver =
-        new NoteSaver(openNotes.owners(), localNotes, DaemonThreads.pool("cluster-note-saves"));
+        new NoteSaver(
+            openNotes.owners(),
+            localNotes,
+            DaemonThreads.pool("cluster-note-saves"),
+            services.servers().operations());
     this.contexts = new RequestContexts(openNotes.owners(), localNotes, saver, this);
     tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
     this.backupSaves =
@@ -323,6 +328,14 @@ final class ClusterMember
         new NoteReport(
             services.metadata(), browsers::watching, interpreters.cluster().runs()::byNote);
     services.servers().details().add(notes::addTo);
+    services
+        .servers()
+        .details()
+        .add(
+            new OwnFacts(
+                    new MemberFacts(services, notebook.getInterpreterSettingManager()),
+                    System::nanoTime)
+                ::addTo);
     interpreters.cluster().start();
     tree.start();
     interpreters.settings().start();

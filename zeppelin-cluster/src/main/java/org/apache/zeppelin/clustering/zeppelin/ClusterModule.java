@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
@@ -20,6 +22,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -50,6 +53,16 @@ import org.slf4j.LoggerFactory;
 public final class ClusterModule implements Cluster {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterModule.class);
+
+  /** The lists that pages load. Users add no input, so no failure can be their mistake. */
+  private static final Set<String> LISTS =
+      Set.of(
+          "notebook",
+          "notebook/jobmanager",
+          "credential",
+          "interpreter",
+          "interpreter/setting",
+          "security/ticket");
 
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
@@ -103,6 +116,8 @@ public final class ClusterModule implements Cluster {
     Monitoring.publishMetrics(services, member, gateways.storages);
     DaemonThreads.repeat(
         reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
+    DaemonThreads.repeat(
+        reporter, () -> Timeline.recordLeader(services.metadata()), 0, 1, TimeUnit.SECONDS);
     DaemonThreads.repeatUntil(reporter, this::startScheduler, 1_000);
   }
 
@@ -165,6 +180,22 @@ public final class ClusterModule implements Cluster {
   @Override
   public Caller caller() {
     return gateways.rest.caller();
+  }
+
+  @Override
+  public void answered(String path, int status, Throwable failure) {
+    if (!LISTS.contains(path)) {
+      return;
+    }
+    Operations.Attempt request =
+        services.servers().operations().begin(Operations.Kind.REQUEST, "/api/" + path);
+    if (status == 200) {
+      request.succeeded();
+    } else if (status >= 500 && failure != null) {
+      request.failed(failure);
+    } else if (status >= 500) {
+      request.failed("Status " + status);
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,8 @@ import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
+import org.apache.zeppelin.clustering.web.DepartedUsers;
+import org.apache.zeppelin.clustering.web.HealthReport;
 import org.apache.zeppelin.clustering.web.HomeRequests;
 import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
@@ -30,6 +33,7 @@ import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.web.Rights;
 import org.apache.zeppelin.clustering.web.RunRequests;
 import org.apache.zeppelin.clustering.web.StatusApi;
+import org.apache.zeppelin.clustering.web.StoredCredentials;
 import org.apache.zeppelin.clustering.web.TokenRequests;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
@@ -159,6 +163,9 @@ final class Gateways implements AutoCloseable {
             services.metadata(),
             () -> services.metadata().status().servers(),
             Policies.followHomes(settings.config()));
+    DepartedUsers departed = departedUsers();
+    StoredCredentials credentials =
+        new StoredCredentials(() -> joined.present().map(it -> it.access().sharedCredentials()));
     this.rest =
         new RestGateway(
             new RestAnswers(
@@ -166,7 +173,8 @@ final class Gateways implements AutoCloseable {
                 new ClusterActions(
                     services.servers(),
                     services.memberControl(),
-                    user -> logins().end(user),
+                    departed,
+                    credentials,
                     this::backUp,
                     () -> joined.await().imports().ready(),
                     new ProcessActions(
@@ -183,14 +191,20 @@ final class Gateways implements AutoCloseable {
                     services.servers(),
                     rights::allowed,
                     this::path,
-                    services.storage(),
-                    () -> joined.present().map(member -> member.runs().late()).orElse(List.of()),
+                    new HealthReport(
+                        services.servers(),
+                        services.storage(),
+                        () ->
+                            joined.present().map(member -> member.runs().late()).orElse(List.of()),
+                        services.timeline(),
+                        departed,
+                        credentials,
+                        settings.config().get(Settings.DRAIN_WAIT_MS)),
                     services.timeline(),
                     notices,
                     homes,
                     () -> logins().stillLoggedIn(),
                     settings.config().get(Settings.ADMIN_ROLE),
-                    settings.config().get(Settings.DRAIN_WAIT_MS),
                     System::currentTimeMillis),
                 new RunRequests(
                     () -> joined.await().runs(),
@@ -250,6 +264,32 @@ final class Gateways implements AutoCloseable {
           @Override
           public void stop(String interpreterGroupId) throws IOException {
             joined.await().interpreters().cluster().use().stop(interpreterGroupId);
+          }
+        });
+  }
+
+  private DepartedUsers departedUsers() {
+    return new DepartedUsers(
+        services.metadata(),
+        new DepartedUsers.Cluster() {
+          @Override
+          public int endLogins(String user) {
+            return logins.end(user);
+          }
+
+          @Override
+          public Map<String, String> scheduleUsers() {
+            return joined.await().cron().users();
+          }
+
+          @Override
+          public Map<String, String> knownScheduleUsers() {
+            return joined.present().map(member -> member.cron().knownUsers()).orElse(Map.of());
+          }
+
+          @Override
+          public ClusterRest.Answer ask(ClusterRest.Call call) {
+            return rest.ask(call);
           }
         });
   }

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.access.PermissionFollower;
 import org.apache.zeppelin.clustering.access.PermissionImport;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
+import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
@@ -54,6 +55,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private final PermissionImport permissionImport;
   private final PermissionGateway permissionGateway;
   private final PermissionFollower permissionFollower;
+  private final SharedCredentials credentials;
   private final CredentialGateway credentialGateway;
   private final CredentialFollower credentialFollower;
   private final boolean sharesCredentials;
@@ -92,7 +94,14 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         new SharedCredentials(
             services.metadata(),
             services.servers(),
-            new ZeppelinSeal(ZeppelinCipher.of(configuration.getCredentialsEncryptKey())));
+            new ZeppelinSeal(ZeppelinCipher.of(configuration.getCredentialsEncryptKey())),
+            () ->
+                services
+                    .servers()
+                    .allReport(
+                        ZeppelinCipher.KEY,
+                        OwnFacts.ofSecret(configuration.getCredentialsEncryptKey())));
+    this.credentials = shared;
     this.credentialGateway = new CredentialGateway(shared);
     this.credentialFollower =
         new CredentialFollower(
@@ -104,6 +113,10 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   }
 
   /** Call this before this server opens its session. */
+  SharedCredentials sharedCredentials() {
+    return credentials;
+  }
+
   void start() {
     ownPermissions.shows(noteList::changed);
     permissionFollower.start();

@@ -54,6 +54,7 @@ final class Monitoring {
         () -> services.unready().isEmpty(),
         () -> metadata.local().sessions().size(),
         services.commits());
+    metrics.health(services.servers().operations(), services::certificateRemaining);
     metrics.disks(
         disk -> services.diskHangs(disk) || (disk.equals(DiskState.NOTES) && storages.hangs()));
     metrics.notes(

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
@@ -124,11 +123,6 @@ final class SharedStorages implements ClusterStorages {
     return own.enabled() || joined.present().isEmpty()
         ? notePath
         : shared().find(noteId).orElse(notePath);
-  }
-
-  @Override
-  public Consumer<Boolean> saving() {
-    return watch.begin();
   }
 
   /** Reports whether a remote storage hangs. Directories are checked like disks. */

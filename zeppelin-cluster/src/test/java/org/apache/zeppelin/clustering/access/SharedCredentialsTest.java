@@ -86,7 +86,7 @@ public class SharedCredentialsTest {
   public void make() throws Exception {
     nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
     for (TestNode node : nodes) {
-      shared.add(new SharedCredentials(node.metadata, node.servers, new Lines()));
+      shared.add(new SharedCredentials(node.metadata, node.servers, new Lines(), () -> false));
     }
   }
 

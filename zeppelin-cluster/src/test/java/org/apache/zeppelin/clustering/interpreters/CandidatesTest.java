@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -97,6 +101,44 @@ public class CandidatesTest {
     assertEquals(1, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
     when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
     assertEquals(0.5, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
+  }
+
+  /** Each entry is a group of ann on server a, in the order of the epochs; "+" marks a claim. */
+  private void entries(String... groups) {
+    List<Entry> all = new ArrayList<>();
+    for (String each : groups) {
+      String group = each.replace("+", "");
+      ProcessState state = each.endsWith("+") ? ProcessState.STARTING : ProcessState.RUNNING;
+      ProcessEntry process = new ProcessEntry(group, "s", "s", "ann", "note", state, "a", "x");
+      Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
+      when(metadata.get(ProcessCommands.key(group))).thenReturn(Optional.of(entry));
+      all.add(entry);
+    }
+    when(metadata.list(Keys.PROCESS_PREFIX)).thenReturn(all);
+    when(metadata.processes("a")).thenReturn(all.size());
+    when(metadata.processes("a", "ann")).thenReturn(all.size());
+  }
+
+  @Test
+  public void ofStartsAtTheSameTimeOnlyTheEarlierOnesCount() {
+    when(servers.id()).thenReturn("a");
+    entries("first+", GROUP + "+", "third+", "fourth+", "faster");
+    assertEquals(List.of("a 2 2", "b 1 0"), counts());
+  }
+
+  private boolean awaits(String group) {
+    return candidates.canAwaitOtherRun(
+        new GroupRequest(group, "s", "s", "ann", "note", Map.of(), Set.of()));
+  }
+
+  @Test
+  public void scheduledRunsWaitForEachOtherButNeverInACircle() {
+    entries("md-isolated-A-1", "md-isolated-B-1", "sh-isolated-A-1+", "sh-isolated-B-1+", "sh+");
+    assertFalse(awaits("sh-isolated-A-1"));
+    assertTrue(awaits("sh-isolated-B-1"));
+    assertFalse(awaits("sh"));
+    entries("md", "sh", "md-isolated-A-1+");
+    assertFalse(awaits("md-isolated-A-1"));
   }
 
   @Test

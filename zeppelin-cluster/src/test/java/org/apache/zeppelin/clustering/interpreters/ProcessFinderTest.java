@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -29,7 +30,8 @@ public class ProcessFinderTest {
   private static final String GROUP = "sample-shared_process";
 
   private final Metadata metadata = mock(Metadata.class);
-  private final Servers servers = mock(Servers.class);
+  private final Servers servers =
+      when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final Peers peers = mock(Peers.class);
   private final KeyChanges changes = mock(KeyChanges.class);
   private final AtomicLong nanos = new AtomicLong();

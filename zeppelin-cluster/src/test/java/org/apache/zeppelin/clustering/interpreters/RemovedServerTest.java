@@ -44,7 +44,7 @@ public class RemovedServerTest extends ProcessServers {
     nodes.get(1).servers.drain(first.id, Drain.STAY);
     TestNodes.await("the server is drained", () -> first.servers.drain().isPresent());
     String left = refusal(() -> control(1).remove(first.id));
-    assertTrue(left, left.contains("0 notes, 1 processes and 0 running paragraphs"));
+    assertTrue(left, left.contains("0 notes, 1 process and 0 running paragraphs"));
     TestNodes.await(
         "the server manages no process", () -> first.cluster.giveAway(Drain.STAY, false) == 0);
 
@@ -67,7 +67,7 @@ public class RemovedServerTest extends ProcessServers {
     nodes.get(2).crash();
     TestNodes.await("the crashed server is offline", () -> online() == 2);
     String message = refusal(() -> control(0).remove(nodes.get(1).id));
-    assertTrue(message, message.contains("drain it first"));
+    assertTrue("a drain would not help: " + message, message.contains("no majority"));
     nodes.get(0).servers.drain(nodes.get(1).id, Drain.STAY);
     String majority = refusal(() -> control(0).remove(nodes.get(1).id));
     assertTrue(majority, majority.contains("no majority"));

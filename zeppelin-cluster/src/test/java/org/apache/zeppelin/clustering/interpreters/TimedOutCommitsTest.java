@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
@@ -44,7 +45,8 @@ public class TimedOutCommitsTest {
       new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
 
   private final Metadata metadata = mock(Metadata.class);
-  private final Servers servers = mock(Servers.class);
+  private final Servers servers =
+      when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalInterpreters local = mock(LocalInterpreters.class);
 
   private final ProcessStarts starts =

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
@@ -33,7 +34,8 @@ public class NoteClaimerTest {
   private static final String NOTE = "n";
 
   private final Metadata metadata = mock(Metadata.class);
-  private final Servers servers = mock(Servers.class);
+  private final Servers servers =
+      when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalNotes notes = mock(LocalNotes.class);
   private final NoteClaims claims = new NoteClaims(servers::session);
   private final List<String> sessions = new ArrayList<>();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -24,7 +25,8 @@ public class NoteOwnersTest {
   private static final String NOTE = "n";
 
   private final Metadata metadata = mock(Metadata.class);
-  private final Servers servers = mock(Servers.class);
+  private final Servers servers =
+      when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final NoteClaims claims = new NoteClaims(servers::session);
   private final NoteOwners owners =
       new NoteOwners(metadata, servers, mock(LocalNotes.class), claims, null, null, () -> false);

@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.junit.Test;
 
 /** Tests when a remote storage counts as hanging. */
@@ -38,26 +37,5 @@ public class StorageWatchTest {
     assertTrue(hangsAfter(1));
     reads.remove().run();
     assertFalse(hangsAfter(1));
-  }
-
-  @Test
-  public void callsThatReturnHideNoSaveThatHangs() {
-    Consumer<Boolean> save = watch.begin();
-    watch.begin().accept(true);
-    assertFalse(hangsAfter(29));
-    reads.remove().run();
-    assertTrue(hangsAfter(1));
-    save.accept(true);
-    assertFalse(hangsAfter(1));
-  }
-
-  @Test
-  public void savesThatFailInARowCountUntilOneSucceeds() {
-    for (int failed = 1; failed <= 3; failed++) {
-      watch.begin().accept(false);
-      assertEquals(failed == 3, hangsAfter(0));
-    }
-    watch.begin().accept(true);
-    assertFalse(hangsAfter(0));
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -30,7 +31,8 @@ public class UnusedNotesTest {
   private static final String SESSION = InMemoryMetadata.SESSION;
 
   private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-  private final Servers servers = mock(Servers.class);
+  private final Servers servers =
+      when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalNotes notes = mock(LocalNotes.class);
   private final NoteClaims claims = new NoteClaims(servers::session);
   private final StorageFence fence = new StorageFence(metadata);

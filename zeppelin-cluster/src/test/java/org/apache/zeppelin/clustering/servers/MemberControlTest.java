@@ -51,7 +51,7 @@ public class MemberControlTest {
     when(servers.list()).thenReturn(List.of(other, busy));
     String message =
         assertThrows(ServerChangeException.class, () -> control.remove("drained")).getMessage();
-    assertTrue(message, message.contains("1 running paragraphs"));
+    assertTrue(message, message.contains("1 running paragraph"));
     verify(members, never()).remove(any());
     ServerView empty = server("drained", ServerState.DRAINING, 0);
     when(servers.list()).thenReturn(List.of(other, empty));

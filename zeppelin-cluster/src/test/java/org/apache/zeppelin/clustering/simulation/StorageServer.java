@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -60,7 +61,12 @@ final class StorageServer extends Member {
         new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
     zeppelin = new StorageZeppelin(this, follower, promises);
     notes = connect(zeppelin, zeppelin::handle);
-    saver = new NoteSaver(notes.owners(), zeppelin, DaemonThreads.pool("cluster-note-saves"));
+    saver =
+        new NoteSaver(
+            notes.owners(),
+            zeppelin,
+            DaemonThreads.pool("cluster-note-saves"),
+            new Operations(System::nanoTime));
     contexts = new RequestContexts(notes.owners(), zeppelin, saver, zeppelin);
     tree =
         new ClusterTree(

@@ -28,7 +28,8 @@ public class ClusterActionsTest {
       new ClusterActions(
           mock(Servers.class),
           mock(MemberControl.class),
-          user -> 0,
+          mock(DepartedUsers.class),
+          mock(StoredCredentials.class),
           directory -> {
             backups.add(directory);
             return List.of();

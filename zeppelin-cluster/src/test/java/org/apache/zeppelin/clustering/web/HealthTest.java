@@ -5,16 +5,22 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.DiskState;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.servers.RemainingWork;
+import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.StopDecision;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
-import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
 import org.apache.zeppelin.clustering.web.HealthInput.Server;
 import org.junit.Test;
@@ -30,6 +36,19 @@ public class HealthTest {
   private static Server draining(int number, Drain drain) {
     return new Server(
         "host" + number, true, true, Optional.of(drain), Optional.empty(), Optional.empty());
+  }
+
+  private static Drain left(int notes, int processes, int runs, Duration rest) {
+    return new Drain(notes, processes, runs, rest, List.of(), stop());
+  }
+
+  /** The decision about host2, if only these voters are there besides it. */
+  private static StopDecision stop(String... missing) {
+    List<String> voters = new ArrayList<>(List.of(missing));
+    voters.add("host1");
+    Membership members = Membership.of(voters, List.of());
+    List<ServerView> running = List.of(ServerView.offline("host1", true));
+    return StopDecision.of("host2", running, members, RemainingWork.NONE, id -> id);
   }
 
   private static Server withNotes(int number, NoteCopies notes) {
@@ -148,7 +167,7 @@ public class HealthTest {
 
   @Test
   public void aDrainNamesWhatIsLeftAndItsTimeLimit() {
-    Server host2 = draining(2, new Drain(1, 1, 1, SEVEN_MINUTES, List.of()));
+    Server host2 = draining(2, left(1, 1, 1, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -159,7 +178,7 @@ public class HealthTest {
 
   @Test
   public void aDrainWithoutRunsWaitsForNoParagraph() {
-    Server host2 = draining(2, new Drain(0, 2, 0, SEVEN_MINUTES, List.of()));
+    Server host2 = draining(2, left(0, 2, 0, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -169,7 +188,7 @@ public class HealthTest {
 
   @Test
   public void aDrainAfterItsTimeLimitAlsoMovesWhatIsInUse() {
-    Server host2 = draining(2, new Drain(3, 0, 2, Duration.ofSeconds(-1), List.of()));
+    Server host2 = draining(2, left(3, 0, 2, Duration.ofSeconds(-1)));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
@@ -180,12 +199,39 @@ public class HealthTest {
 
   @Test
   public void anEmptyServerCanBeStopped() {
-    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES, List.of()));
+    Server host2 = draining(2, left(0, 0, 0, SEVEN_MINUTES));
     assertStatement(
         health(up(1), host2, up(3)).get(0),
         "info",
         "host2 is empty. You can stop it now.",
         "The other servers have its notes and processes.");
+  }
+
+  @Test
+  public void anEmptyServerMustStayWhileTheMajorityNeedsIt() {
+    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES, List.of(), stop("host3")));
+    assertStatement(
+        health(up(1), host2, down(3)).get(1),
+        "warning",
+        "host2 is empty. Do not stop it yet.",
+        "The other servers have its notes and processes. But no majority of the voters would be"
+            + " online, because host3 does not answer.");
+  }
+
+  @Test
+  public void aPlannedRestartIsANoticeUnlessAnotherServerIsMissingToo() {
+    List<Server> five = new ArrayList<>(List.of(up(1), down(2), up(3), up(4), up(5)));
+    Supplier<Statement> verdict =
+        () ->
+            Health.of(
+                    new HealthInput("host1", five, true, Optional.empty())
+                        .withRestarting(Set.of("host2")),
+                    List.of())
+                .get(0);
+    assertEquals("info", verdict.get().level);
+    assertEquals("host2 is away for a restart.", verdict.get().title);
+    five.set(4, down(5));
+    assertEquals("warning", verdict.get().level);
   }
 
   @Test
@@ -256,7 +302,7 @@ public class HealthTest {
 
   @Test
   public void theMostUrgentStatementComesFirst() {
-    Server host1 = draining(1, new Drain(1, 0, 0, SEVEN_MINUTES, List.of()));
+    Server host1 = draining(1, left(1, 0, 0, SEVEN_MINUTES));
     Server host3 = withNotes(3, new NoteCopies(true, 0, 2, 0));
     assertEquals(
         List.of("error", "warning", "info"),
@@ -344,9 +390,7 @@ public class HealthTest {
   @Test
   public void onlyStepsNameWhatAnOnlineServerCannotReach() {
     ServerDetails details = new ServerDetails().setStorageHangs(true).setBlocked(List.of("b:7001"));
-    List<ServerLoad> loads = List.of(new ServerLoad().setServer("a:1").setDetails(details));
-    assertEquals(List.of(), ReachHealth.of(loads, Map.of()));
-    List<Statement> all = ReachHealth.of(loads, Map.of("a:1", "host1"));
+    List<Statement> all = ReachHealth.of(Map.of("host1", details));
     assertStatement(
         all.get(0),
         "error",

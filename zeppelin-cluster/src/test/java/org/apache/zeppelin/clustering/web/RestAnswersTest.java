@@ -23,7 +23,8 @@ public class RestAnswersTest {
             null,
             null,
             1);
-    ClusterActions actions = new ClusterActions(null, null, null, null, null, processes, null, 1);
+    ClusterActions actions =
+        new ClusterActions(null, null, null, null, null, null, processes, null, 1);
     RestAnswers answers =
         new RestAnswers(null, actions, null, null, null, null, null, new Rights("admin"), "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -26,6 +27,7 @@ import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.DetailsSource;
 import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -59,14 +61,19 @@ public class StatusApiTest {
           servers,
           (right, noteIds, names) -> readers.allowed(right, noteIds, names),
           id -> Optional.of("/team/" + id),
-          Optional.empty(),
-          runs::late,
+          new HealthReport(
+              servers,
+              Optional.empty(),
+              runs::late,
+              timeline,
+              mock(DepartedUsers.class),
+              new StoredCredentials(Optional::empty),
+              600_000),
           timeline,
           notices,
           new HomeRequests(metadata, () -> SERVERS, true),
           loggedIn::get,
           "chief",
-          600_000,
           () -> NOW);
 
   @Before
@@ -82,6 +89,8 @@ public class StatusApiTest {
     log.process(TestLog.process("bob", ProcessState.RUNNING, SERVERS.get(0)));
     when(servers.scheduleClock()).thenReturn(mock(ScheduleClock.class));
     when(servers.id()).thenReturn(SERVERS.get(0));
+    when(servers.operations()).thenReturn(new Operations(() -> 0));
+    when(servers.details()).thenReturn(new DetailsSource());
     status(true, List.of());
   }
 
@@ -155,7 +164,9 @@ public class StatusApiTest {
     assertEquals("1970-01-01T00:01:40Z", status.get("asOf").getAsString());
     assertEquals("chief", status.get("adminRole").getAsString());
     assertEquals(
-        "All is well: 2 of 2 servers work.", first(status, "health").get("title").getAsString());
+        "2 interpreter processes wait for a server.",
+        first(status, "health").get("title").getAsString());
+    assertEquals("info", first(status, "health").get("level").getAsString());
     assertEquals(2, first(status, "servers").get("noteCount").getAsInt());
     assertEquals("1.0", first(status, "servers").get("release").getAsString());
     assertEquals(2, status.getAsJsonArray("processes").size());

@@ -67,6 +67,24 @@ public class TimelineTest {
   }
 
   @Test
+  public void onlyAnOrderlyStopAfterADrainIsPlanned() {
+    log.join(HOST1, 1);
+    log.expire(HOST1 + "#1", "the server was stopped");
+    log.join(HOST2, 1);
+    log.apply(TestLog.server(HOST2, 1, ServerState.DRAINING));
+    log.expire(HOST2 + "#1", "no heartbeat for 5000 ms");
+    assertEquals(List.of(), timeline.stoppedAfterDrain(0));
+    log.join(HOST2, 2);
+    log.apply(TestLog.server(HOST2, 2, ServerState.DRAINING));
+    log.expire(HOST2 + "#2", "the server was stopped");
+    assertEquals(List.of(HOST2), timeline.stoppedAfterDrain(0));
+    assertEquals("too long ago", List.of(), timeline.stoppedAfterDrain(8000));
+    log.join(HOST2, 3);
+    log.expire(HOST2 + "#3", "no heartbeat for 5000 ms");
+    assertEquals(List.of(), timeline.stoppedAfterDrain(0));
+  }
+
+  @Test
   public void aDrainBeginsAndIsCancelled() {
     log.join(HOST2, 1);
     log.apply(TestLog.server(HOST2, 1, ServerState.DRAINING));

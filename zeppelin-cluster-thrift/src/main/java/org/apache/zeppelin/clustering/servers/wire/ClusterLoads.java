@@ -432,14 +432,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
           case 2: // SERVERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list148 = iprot.readListBegin();
-                struct.servers = new java.util.ArrayList<ServerLoad>(_list148.size);
-                @org.apache.thrift.annotation.Nullable ServerLoad _elem149;
-                for (int _i150 = 0; _i150 < _list148.size; ++_i150)
+                org.apache.thrift.protocol.TList _list166 = iprot.readListBegin();
+                struct.servers = new java.util.ArrayList<ServerLoad>(_list166.size);
+                @org.apache.thrift.annotation.Nullable ServerLoad _elem167;
+                for (int _i168 = 0; _i168 < _list166.size; ++_i168)
                 {
-                  _elem149 = new ServerLoad();
-                  _elem149.read(iprot);
-                  struct.servers.add(_elem149);
+                  _elem167 = new ServerLoad();
+                  _elem167.read(iprot);
+                  struct.servers.add(_elem167);
                 }
                 iprot.readListEnd();
               }
@@ -473,9 +473,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         oprot.writeFieldBegin(SERVERS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.servers.size()));
-          for (ServerLoad _iter151 : struct.servers)
+          for (ServerLoad _iter169 : struct.servers)
           {
-            _iter151.write(oprot);
+            _iter169.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -502,9 +502,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       oprot.writeString(struct.leader);
       {
         oprot.writeI32(struct.servers.size());
-        for (ServerLoad _iter152 : struct.servers)
+        for (ServerLoad _iter170 : struct.servers)
         {
-          _iter152.write(oprot);
+          _iter170.write(oprot);
         }
       }
     }
@@ -515,14 +515,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       struct.leader = iprot.readString();
       struct.setLeaderIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list153 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.servers = new java.util.ArrayList<ServerLoad>(_list153.size);
-        @org.apache.thrift.annotation.Nullable ServerLoad _elem154;
-        for (int _i155 = 0; _i155 < _list153.size; ++_i155)
+        org.apache.thrift.protocol.TList _list171 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.servers = new java.util.ArrayList<ServerLoad>(_list171.size);
+        @org.apache.thrift.annotation.Nullable ServerLoad _elem172;
+        for (int _i173 = 0; _i173 < _list171.size; ++_i173)
         {
-          _elem154 = new ServerLoad();
-          _elem154.read(iprot);
-          struct.servers.add(_elem154);
+          _elem172 = new ServerLoad();
+          _elem172.read(iprot);
+          struct.servers.add(_elem172);
         }
       }
       struct.setServersIsSet(true);

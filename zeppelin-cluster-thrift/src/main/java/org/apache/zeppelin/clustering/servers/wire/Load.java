@@ -19,6 +19,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private static final org.apache.thrift.protocol.TField MEMORY_USED_FIELD_DESC = new org.apache.thrift.protocol.TField("memoryUsed", org.apache.thrift.protocol.TType.I64, (short)4);
   private static final org.apache.thrift.protocol.TField NOT_READY_FIELD_DESC = new org.apache.thrift.protocol.TField("notReady", org.apache.thrift.protocol.TType.MAP, (short)10);
   private static final org.apache.thrift.protocol.TField NOTES_FIELD_DESC = new org.apache.thrift.protocol.TField("notes", org.apache.thrift.protocol.TType.STRUCT, (short)11);
+  private static final org.apache.thrift.protocol.TField FAILING_FIELD_DESC = new org.apache.thrift.protocol.TField("failing", org.apache.thrift.protocol.TType.LIST, (short)12);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new LoadStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new LoadTupleSchemeFactory();
@@ -29,6 +30,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private long memoryUsed; // required
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> notReady; // optional
   private @org.apache.thrift.annotation.Nullable NoteCopies notes; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<FailingOperation> failing; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -49,7 +51,11 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     /**
      * Absent if the servers share a storage of notes.
      */
-    NOTES((short)11, "notes");
+    NOTES((short)11, "notes"),
+    /**
+     * Absent while nothing keeps failing.
+     */
+    FAILING((short)12, "failing");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -77,6 +83,8 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
           return NOT_READY;
         case 11: // NOTES
           return NOTES;
+        case 12: // FAILING
+          return FAILING;
         default:
           return null;
       }
@@ -125,7 +133,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
   private static final int __MEMORYCAPACITY_ISSET_ID = 2;
   private static final int __MEMORYUSED_ISSET_ID = 3;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.NOT_READY,_Fields.NOTES};
+  private static final _Fields[] optionals = {_Fields.NOT_READY,_Fields.NOTES,_Fields.FAILING};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -143,6 +151,9 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     tmpMap.put(_Fields.NOTES, new org.apache.thrift.meta_data.FieldMetaData("notes", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NoteCopies.class)));
+    tmpMap.put(_Fields.FAILING, new org.apache.thrift.meta_data.FieldMetaData("failing", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, FailingOperation.class))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(Load.class, metaDataMap);
   }
@@ -183,6 +194,13 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     if (other.isSetNotes()) {
       this.notes = new NoteCopies(other.notes);
     }
+    if (other.isSetFailing()) {
+      java.util.List<FailingOperation> __this__failing = new java.util.ArrayList<FailingOperation>(other.failing.size());
+      for (FailingOperation other_element : other.failing) {
+        __this__failing.add(new FailingOperation(other_element));
+      }
+      this.failing = __this__failing;
+    }
   }
 
   @Override
@@ -202,6 +220,7 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     this.memoryUsed = 0;
     this.notReady = null;
     this.notes = null;
+    this.failing = null;
   }
 
   /**
@@ -381,6 +400,53 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     }
   }
 
+  public int getFailingSize() {
+    return (this.failing == null) ? 0 : this.failing.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<FailingOperation> getFailingIterator() {
+    return (this.failing == null) ? null : this.failing.iterator();
+  }
+
+  public void addToFailing(FailingOperation elem) {
+    if (this.failing == null) {
+      this.failing = new java.util.ArrayList<FailingOperation>();
+    }
+    this.failing.add(elem);
+  }
+
+  /**
+   * Absent while nothing keeps failing.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<FailingOperation> getFailing() {
+    return this.failing;
+  }
+
+  /**
+   * Absent while nothing keeps failing.
+   */
+  public Load setFailing(@org.apache.thrift.annotation.Nullable java.util.List<FailingOperation> failing) {
+    this.failing = failing;
+    return this;
+  }
+
+  public void unsetFailing() {
+    this.failing = null;
+  }
+
+  /** Returns true if field failing is set (has been assigned a value) and false otherwise */
+  public boolean isSetFailing() {
+    return this.failing != null;
+  }
+
+  public void setFailingIsSet(boolean value) {
+    if (!value) {
+      this.failing = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -432,6 +498,14 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       }
       break;
 
+    case FAILING:
+      if (value == null) {
+        unsetFailing();
+      } else {
+        setFailing((java.util.List<FailingOperation>)value);
+      }
+      break;
+
     }
   }
 
@@ -457,6 +531,9 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     case NOTES:
       return getNotes();
 
+    case FAILING:
+      return getFailing();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -481,6 +558,8 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       return isSetNotReady();
     case NOTES:
       return isSetNotes();
+    case FAILING:
+      return isSetFailing();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -552,6 +631,15 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         return false;
     }
 
+    boolean this_present_failing = true && this.isSetFailing();
+    boolean that_present_failing = true && that.isSetFailing();
+    if (this_present_failing || that_present_failing) {
+      if (!(this_present_failing && that_present_failing))
+        return false;
+      if (!this.failing.equals(that.failing))
+        return false;
+    }
+
     return true;
   }
 
@@ -574,6 +662,10 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
     hashCode = hashCode * 8191 + ((isSetNotes()) ? 131071 : 524287);
     if (isSetNotes())
       hashCode = hashCode * 8191 + notes.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetFailing()) ? 131071 : 524287);
+    if (isSetFailing())
+      hashCode = hashCode * 8191 + failing.hashCode();
 
     return hashCode;
   }
@@ -646,6 +738,16 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetFailing(), other.isSetFailing());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetFailing()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.failing, other.failing);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -702,6 +804,16 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         sb.append("null");
       } else {
         sb.append(this.notes);
+      }
+      first = false;
+    }
+    if (isSetFailing()) {
+      if (!first) sb.append(", ");
+      sb.append("failing:");
+      if (this.failing == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.failing);
       }
       first = false;
     }
@@ -820,6 +932,25 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 12: // FAILING
+            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+              {
+                org.apache.thrift.protocol.TList _list4 = iprot.readListBegin();
+                struct.failing = new java.util.ArrayList<FailingOperation>(_list4.size);
+                @org.apache.thrift.annotation.Nullable FailingOperation _elem5;
+                for (int _i6 = 0; _i6 < _list4.size; ++_i6)
+                {
+                  _elem5 = new FailingOperation();
+                  _elem5.read(iprot);
+                  struct.failing.add(_elem5);
+                }
+                iprot.readListEnd();
+              }
+              struct.setFailingIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -865,10 +996,10 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
           oprot.writeFieldBegin(NOT_READY_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.notReady.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter4 : struct.notReady.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter7 : struct.notReady.entrySet())
             {
-              oprot.writeString(_iter4.getKey());
-              oprot.writeString(_iter4.getValue());
+              oprot.writeString(_iter7.getKey());
+              oprot.writeString(_iter7.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -879,6 +1010,20 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         if (struct.isSetNotes()) {
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           struct.notes.write(oprot);
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.failing != null) {
+        if (struct.isSetFailing()) {
+          oprot.writeFieldBegin(FAILING_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.failing.size()));
+            for (FailingOperation _iter8 : struct.failing)
+            {
+              _iter8.write(oprot);
+            }
+            oprot.writeListEnd();
+          }
           oprot.writeFieldEnd();
         }
       }
@@ -911,19 +1056,31 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       if (struct.isSetNotes()) {
         optionals.set(1);
       }
-      oprot.writeBitSet(optionals, 2);
+      if (struct.isSetFailing()) {
+        optionals.set(2);
+      }
+      oprot.writeBitSet(optionals, 3);
       if (struct.isSetNotReady()) {
         {
           oprot.writeI32(struct.notReady.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter5 : struct.notReady.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter9 : struct.notReady.entrySet())
           {
-            oprot.writeString(_iter5.getKey());
-            oprot.writeString(_iter5.getValue());
+            oprot.writeString(_iter9.getKey());
+            oprot.writeString(_iter9.getValue());
           }
         }
       }
       if (struct.isSetNotes()) {
         struct.notes.write(oprot);
+      }
+      if (struct.isSetFailing()) {
+        {
+          oprot.writeI32(struct.failing.size());
+          for (FailingOperation _iter10 : struct.failing)
+          {
+            _iter10.write(oprot);
+          }
+        }
       }
     }
 
@@ -938,18 +1095,18 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
       struct.setMemoryCapacityIsSet(true);
       struct.memoryUsed = iprot.readI64();
       struct.setMemoryUsedIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(2);
+      java.util.BitSet incoming = iprot.readBitSet(3);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TMap _map6 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.notReady = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map6.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key7;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val8;
-          for (int _i9 = 0; _i9 < _map6.size; ++_i9)
+          org.apache.thrift.protocol.TMap _map11 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.notReady = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map11.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key12;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val13;
+          for (int _i14 = 0; _i14 < _map11.size; ++_i14)
           {
-            _key7 = iprot.readString();
-            _val8 = iprot.readString();
-            struct.notReady.put(_key7, _val8);
+            _key12 = iprot.readString();
+            _val13 = iprot.readString();
+            struct.notReady.put(_key12, _val13);
           }
         }
         struct.setNotReadyIsSet(true);
@@ -958,6 +1115,20 @@ public class Load implements org.apache.thrift.TBase<Load, Load._Fields>, java.i
         struct.notes = new NoteCopies();
         struct.notes.read(iprot);
         struct.setNotesIsSet(true);
+      }
+      if (incoming.get(2)) {
+        {
+          org.apache.thrift.protocol.TList _list15 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.failing = new java.util.ArrayList<FailingOperation>(_list15.size);
+          @org.apache.thrift.annotation.Nullable FailingOperation _elem16;
+          for (int _i17 = 0; _i17 < _list15.size; ++_i17)
+          {
+            _elem16 = new FailingOperation();
+            _elem16.read(iprot);
+            struct.failing.add(_elem16);
+          }
+        }
+        struct.setFailingIsSet(true);
       }
     }
   }

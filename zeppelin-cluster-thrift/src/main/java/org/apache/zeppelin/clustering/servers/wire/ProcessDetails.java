@@ -1053,13 +1053,13 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           case 3: // NOTE_IDS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list10 = iprot.readListBegin();
-                struct.noteIds = new java.util.ArrayList<java.lang.String>(_list10.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem11;
-                for (int _i12 = 0; _i12 < _list10.size; ++_i12)
+                org.apache.thrift.protocol.TList _list18 = iprot.readListBegin();
+                struct.noteIds = new java.util.ArrayList<java.lang.String>(_list18.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem19;
+                for (int _i20 = 0; _i20 < _list18.size; ++_i20)
                 {
-                  _elem11 = iprot.readString();
-                  struct.noteIds.add(_elem11);
+                  _elem19 = iprot.readString();
+                  struct.noteIds.add(_elem19);
                 }
                 iprot.readListEnd();
               }
@@ -1147,9 +1147,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-            for (java.lang.String _iter13 : struct.noteIds)
+            for (java.lang.String _iter21 : struct.noteIds)
             {
-              oprot.writeString(_iter13);
+              oprot.writeString(_iter21);
             }
             oprot.writeListEnd();
           }
@@ -1246,9 +1246,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetNoteIds()) {
         {
           oprot.writeI32(struct.noteIds.size());
-          for (java.lang.String _iter14 : struct.noteIds)
+          for (java.lang.String _iter22 : struct.noteIds)
           {
-            oprot.writeString(_iter14);
+            oprot.writeString(_iter22);
           }
         }
       }
@@ -1286,13 +1286,13 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TList _list15 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.noteIds = new java.util.ArrayList<java.lang.String>(_list15.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem16;
-          for (int _i17 = 0; _i17 < _list15.size; ++_i17)
+          org.apache.thrift.protocol.TList _list23 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.noteIds = new java.util.ArrayList<java.lang.String>(_list23.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem24;
+          for (int _i25 = 0; _i25 < _list23.size; ++_i25)
           {
-            _elem16 = iprot.readString();
-            struct.noteIds.add(_elem16);
+            _elem24 = iprot.readString();
+            struct.noteIds.add(_elem24);
           }
         }
         struct.setNoteIdsIsSet(true);

@@ -23,6 +23,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField PORTS_FIELD_DESC = new org.apache.thrift.protocol.TField("ports", org.apache.thrift.protocol.TType.STRUCT, (short)50);
   private static final org.apache.thrift.protocol.TField BLOCKED_FIELD_DESC = new org.apache.thrift.protocol.TField("blocked", org.apache.thrift.protocol.TType.LIST, (short)51);
   private static final org.apache.thrift.protocol.TField STORAGE_HANGS_FIELD_DESC = new org.apache.thrift.protocol.TField("storageHangs", org.apache.thrift.protocol.TType.BOOL, (short)52);
+  private static final org.apache.thrift.protocol.TField FACTS_FIELD_DESC = new org.apache.thrift.protocol.TField("facts", org.apache.thrift.protocol.TType.MAP, (short)60);
+  private static final org.apache.thrift.protocol.TField FACTS_AGE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("factsAgeMillis", org.apache.thrift.protocol.TType.I64, (short)61);
+  private static final org.apache.thrift.protocol.TField CERTIFICATE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("certificateMillis", org.apache.thrift.protocol.TType.I64, (short)62);
+  private static final org.apache.thrift.protocol.TField RENEWAL_DUE_FIELD_DESC = new org.apache.thrift.protocol.TField("renewalDue", org.apache.thrift.protocol.TType.BOOL, (short)63);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ServerDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ServerDetailsTupleSchemeFactory();
@@ -37,6 +41,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private @org.apache.thrift.annotation.Nullable TakeoverPorts ports; // optional
   private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> blocked; // optional
   private boolean storageHangs; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> facts; // optional
+  private long factsAgeMillis; // optional
+  private long certificateMillis; // optional
+  private boolean renewalDue; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -70,7 +78,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     /**
      * True if a remote storage of notes does not answer this server in time.
      */
-    STORAGE_HANGS((short)52, "storageHangs");
+    STORAGE_HANGS((short)52, "storageHangs"),
+    /**
+     * By name, what must be the same on all servers. Secrets have only a short checksum.
+     */
+    FACTS((short)60, "facts"),
+    /**
+     * Since the start of the server, or the last change of these facts.
+     */
+    FACTS_AGE_MILLIS((short)61, "factsAgeMillis"),
+    /**
+     * Until the server's certificate expires; negative after that. Absent without TLS.
+     */
+    CERTIFICATE_MILLIS((short)62, "certificateMillis"),
+    RENEWAL_DUE((short)63, "renewalDue");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -106,6 +127,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return BLOCKED;
         case 52: // STORAGE_HANGS
           return STORAGE_HANGS;
+        case 60: // FACTS
+          return FACTS;
+        case 61: // FACTS_AGE_MILLIS
+          return FACTS_AGE_MILLIS;
+        case 62: // CERTIFICATE_MILLIS
+          return CERTIFICATE_MILLIS;
+        case 63: // RENEWAL_DUE
+          return RENEWAL_DUE;
         default:
           return null;
       }
@@ -154,8 +183,11 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final int __WARMSTARTS_ISSET_ID = 2;
   private static final int __WARMUSES_ISSET_ID = 3;
   private static final int __STORAGEHANGS_ISSET_ID = 4;
+  private static final int __FACTSAGEMILLIS_ISSET_ID = 5;
+  private static final int __CERTIFICATEMILLIS_ISSET_ID = 6;
+  private static final int __RENEWALDUE_ISSET_ID = 7;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.BLOCKED,_Fields.STORAGE_HANGS};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.BLOCKED,_Fields.STORAGE_HANGS,_Fields.FACTS,_Fields.FACTS_AGE_MILLIS,_Fields.CERTIFICATE_MILLIS,_Fields.RENEWAL_DUE};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -185,6 +217,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     tmpMap.put(_Fields.STORAGE_HANGS, new org.apache.thrift.meta_data.FieldMetaData("storageHangs", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
+    tmpMap.put(_Fields.FACTS, new org.apache.thrift.meta_data.FieldMetaData("facts", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.FACTS_AGE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("factsAgeMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.CERTIFICATE_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("certificateMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
+    tmpMap.put(_Fields.RENEWAL_DUE, new org.apache.thrift.meta_data.FieldMetaData("renewalDue", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ServerDetails.class, metaDataMap);
@@ -255,6 +297,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       this.blocked = __this__blocked;
     }
     this.storageHangs = other.storageHangs;
+    if (other.isSetFacts()) {
+      java.util.Map<java.lang.String,java.lang.String> __this__facts = new java.util.HashMap<java.lang.String,java.lang.String>(other.facts);
+      this.facts = __this__facts;
+    }
+    this.factsAgeMillis = other.factsAgeMillis;
+    this.certificateMillis = other.certificateMillis;
+    this.renewalDue = other.renewalDue;
   }
 
   @Override
@@ -279,6 +328,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     this.blocked = null;
     setStorageHangsIsSet(false);
     this.storageHangs = false;
+    this.facts = null;
+    setFactsAgeMillisIsSet(false);
+    this.factsAgeMillis = 0;
+    setCertificateMillisIsSet(false);
+    this.certificateMillis = 0;
+    setRenewalDueIsSet(false);
+    this.renewalDue = false;
   }
 
   /**
@@ -612,6 +668,129 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID, value);
   }
 
+  public int getFactsSize() {
+    return (this.facts == null) ? 0 : this.facts.size();
+  }
+
+  public void putToFacts(java.lang.String key, java.lang.String val) {
+    if (this.facts == null) {
+      this.facts = new java.util.HashMap<java.lang.String,java.lang.String>();
+    }
+    this.facts.put(key, val);
+  }
+
+  /**
+   * By name, what must be the same on all servers. Secrets have only a short checksum.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Map<java.lang.String,java.lang.String> getFacts() {
+    return this.facts;
+  }
+
+  /**
+   * By name, what must be the same on all servers. Secrets have only a short checksum.
+   */
+  public ServerDetails setFacts(@org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> facts) {
+    this.facts = facts;
+    return this;
+  }
+
+  public void unsetFacts() {
+    this.facts = null;
+  }
+
+  /** Returns true if field facts is set (has been assigned a value) and false otherwise */
+  public boolean isSetFacts() {
+    return this.facts != null;
+  }
+
+  public void setFactsIsSet(boolean value) {
+    if (!value) {
+      this.facts = null;
+    }
+  }
+
+  /**
+   * Since the start of the server, or the last change of these facts.
+   */
+  public long getFactsAgeMillis() {
+    return this.factsAgeMillis;
+  }
+
+  /**
+   * Since the start of the server, or the last change of these facts.
+   */
+  public ServerDetails setFactsAgeMillis(long factsAgeMillis) {
+    this.factsAgeMillis = factsAgeMillis;
+    setFactsAgeMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetFactsAgeMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __FACTSAGEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field factsAgeMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetFactsAgeMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __FACTSAGEMILLIS_ISSET_ID);
+  }
+
+  public void setFactsAgeMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __FACTSAGEMILLIS_ISSET_ID, value);
+  }
+
+  /**
+   * Until the server's certificate expires; negative after that. Absent without TLS.
+   */
+  public long getCertificateMillis() {
+    return this.certificateMillis;
+  }
+
+  /**
+   * Until the server's certificate expires; negative after that. Absent without TLS.
+   */
+  public ServerDetails setCertificateMillis(long certificateMillis) {
+    this.certificateMillis = certificateMillis;
+    setCertificateMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetCertificateMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __CERTIFICATEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field certificateMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetCertificateMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __CERTIFICATEMILLIS_ISSET_ID);
+  }
+
+  public void setCertificateMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __CERTIFICATEMILLIS_ISSET_ID, value);
+  }
+
+  public boolean isRenewalDue() {
+    return this.renewalDue;
+  }
+
+  public ServerDetails setRenewalDue(boolean renewalDue) {
+    this.renewalDue = renewalDue;
+    setRenewalDueIsSet(true);
+    return this;
+  }
+
+  public void unsetRenewalDue() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __RENEWALDUE_ISSET_ID);
+  }
+
+  /** Returns true if field renewalDue is set (has been assigned a value) and false otherwise */
+  public boolean isSetRenewalDue() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __RENEWALDUE_ISSET_ID);
+  }
+
+  public void setRenewalDueIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __RENEWALDUE_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -695,6 +874,38 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
+    case FACTS:
+      if (value == null) {
+        unsetFacts();
+      } else {
+        setFacts((java.util.Map<java.lang.String,java.lang.String>)value);
+      }
+      break;
+
+    case FACTS_AGE_MILLIS:
+      if (value == null) {
+        unsetFactsAgeMillis();
+      } else {
+        setFactsAgeMillis((java.lang.Long)value);
+      }
+      break;
+
+    case CERTIFICATE_MILLIS:
+      if (value == null) {
+        unsetCertificateMillis();
+      } else {
+        setCertificateMillis((java.lang.Long)value);
+      }
+      break;
+
+    case RENEWAL_DUE:
+      if (value == null) {
+        unsetRenewalDue();
+      } else {
+        setRenewalDue((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -732,6 +943,18 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     case STORAGE_HANGS:
       return isStorageHangs();
 
+    case FACTS:
+      return getFacts();
+
+    case FACTS_AGE_MILLIS:
+      return getFactsAgeMillis();
+
+    case CERTIFICATE_MILLIS:
+      return getCertificateMillis();
+
+    case RENEWAL_DUE:
+      return isRenewalDue();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -764,6 +987,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetBlocked();
     case STORAGE_HANGS:
       return isSetStorageHangs();
+    case FACTS:
+      return isSetFacts();
+    case FACTS_AGE_MILLIS:
+      return isSetFactsAgeMillis();
+    case CERTIFICATE_MILLIS:
+      return isSetCertificateMillis();
+    case RENEWAL_DUE:
+      return isSetRenewalDue();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -871,6 +1102,42 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
+    boolean this_present_facts = true && this.isSetFacts();
+    boolean that_present_facts = true && that.isSetFacts();
+    if (this_present_facts || that_present_facts) {
+      if (!(this_present_facts && that_present_facts))
+        return false;
+      if (!this.facts.equals(that.facts))
+        return false;
+    }
+
+    boolean this_present_factsAgeMillis = true && this.isSetFactsAgeMillis();
+    boolean that_present_factsAgeMillis = true && that.isSetFactsAgeMillis();
+    if (this_present_factsAgeMillis || that_present_factsAgeMillis) {
+      if (!(this_present_factsAgeMillis && that_present_factsAgeMillis))
+        return false;
+      if (this.factsAgeMillis != that.factsAgeMillis)
+        return false;
+    }
+
+    boolean this_present_certificateMillis = true && this.isSetCertificateMillis();
+    boolean that_present_certificateMillis = true && that.isSetCertificateMillis();
+    if (this_present_certificateMillis || that_present_certificateMillis) {
+      if (!(this_present_certificateMillis && that_present_certificateMillis))
+        return false;
+      if (this.certificateMillis != that.certificateMillis)
+        return false;
+    }
+
+    boolean this_present_renewalDue = true && this.isSetRenewalDue();
+    boolean that_present_renewalDue = true && that.isSetRenewalDue();
+    if (this_present_renewalDue || that_present_renewalDue) {
+      if (!(this_present_renewalDue && that_present_renewalDue))
+        return false;
+      if (this.renewalDue != that.renewalDue)
+        return false;
+    }
+
     return true;
   }
 
@@ -917,6 +1184,22 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetStorageHangs()) ? 131071 : 524287);
     if (isSetStorageHangs())
       hashCode = hashCode * 8191 + ((storageHangs) ? 131071 : 524287);
+
+    hashCode = hashCode * 8191 + ((isSetFacts()) ? 131071 : 524287);
+    if (isSetFacts())
+      hashCode = hashCode * 8191 + facts.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetFactsAgeMillis()) ? 131071 : 524287);
+    if (isSetFactsAgeMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(factsAgeMillis);
+
+    hashCode = hashCode * 8191 + ((isSetCertificateMillis()) ? 131071 : 524287);
+    if (isSetCertificateMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(certificateMillis);
+
+    hashCode = hashCode * 8191 + ((isSetRenewalDue()) ? 131071 : 524287);
+    if (isSetRenewalDue())
+      hashCode = hashCode * 8191 + ((renewalDue) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -1029,6 +1312,46 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetFacts(), other.isSetFacts());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetFacts()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.facts, other.facts);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetFactsAgeMillis(), other.isSetFactsAgeMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetFactsAgeMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.factsAgeMillis, other.factsAgeMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetCertificateMillis(), other.isSetCertificateMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetCertificateMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.certificateMillis, other.certificateMillis);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetRenewalDue(), other.isSetRenewalDue());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetRenewalDue()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.renewalDue, other.renewalDue);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -1132,6 +1455,34 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       sb.append(this.storageHangs);
       first = false;
     }
+    if (isSetFacts()) {
+      if (!first) sb.append(", ");
+      sb.append("facts:");
+      if (this.facts == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.facts);
+      }
+      first = false;
+    }
+    if (isSetFactsAgeMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("factsAgeMillis:");
+      sb.append(this.factsAgeMillis);
+      first = false;
+    }
+    if (isSetCertificateMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("certificateMillis:");
+      sb.append(this.certificateMillis);
+      first = false;
+    }
+    if (isSetRenewalDue()) {
+      if (!first) sb.append(", ");
+      sb.append("renewalDue:");
+      sb.append(this.renewalDue);
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -1201,16 +1552,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           case 3: // PROCESSES
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map26 = iprot.readMapBegin();
-                struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map26.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key27;
-                @org.apache.thrift.annotation.Nullable ProcessDetails _val28;
-                for (int _i29 = 0; _i29 < _map26.size; ++_i29)
+                org.apache.thrift.protocol.TMap _map34 = iprot.readMapBegin();
+                struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map34.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key35;
+                @org.apache.thrift.annotation.Nullable ProcessDetails _val36;
+                for (int _i37 = 0; _i37 < _map34.size; ++_i37)
                 {
-                  _key27 = iprot.readString();
-                  _val28 = new ProcessDetails();
-                  _val28.read(iprot);
-                  struct.processes.put(_key27, _val28);
+                  _key35 = iprot.readString();
+                  _val36 = new ProcessDetails();
+                  _val36.read(iprot);
+                  struct.processes.put(_key35, _val36);
                 }
                 iprot.readMapEnd();
               }
@@ -1222,16 +1573,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           case 4: // NOTES
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map30 = iprot.readMapBegin();
-                struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map30.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key31;
-                @org.apache.thrift.annotation.Nullable NoteDetails _val32;
-                for (int _i33 = 0; _i33 < _map30.size; ++_i33)
+                org.apache.thrift.protocol.TMap _map38 = iprot.readMapBegin();
+                struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map38.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key39;
+                @org.apache.thrift.annotation.Nullable NoteDetails _val40;
+                for (int _i41 = 0; _i41 < _map38.size; ++_i41)
                 {
-                  _key31 = iprot.readString();
-                  _val32 = new NoteDetails();
-                  _val32.read(iprot);
-                  struct.notes.put(_key31, _val32);
+                  _key39 = iprot.readString();
+                  _val40 = new NoteDetails();
+                  _val40.read(iprot);
+                  struct.notes.put(_key39, _val40);
                 }
                 iprot.readMapEnd();
               }
@@ -1259,16 +1610,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           case 32: // MEASURED
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map34 = iprot.readMapBegin();
-                struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map34.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key35;
-                @org.apache.thrift.annotation.Nullable ProcessMeasurement _val36;
-                for (int _i37 = 0; _i37 < _map34.size; ++_i37)
+                org.apache.thrift.protocol.TMap _map42 = iprot.readMapBegin();
+                struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map42.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key43;
+                @org.apache.thrift.annotation.Nullable ProcessMeasurement _val44;
+                for (int _i45 = 0; _i45 < _map42.size; ++_i45)
                 {
-                  _key35 = iprot.readString();
-                  _val36 = new ProcessMeasurement();
-                  _val36.read(iprot);
-                  struct.measured.put(_key35, _val36);
+                  _key43 = iprot.readString();
+                  _val44 = new ProcessMeasurement();
+                  _val44.read(iprot);
+                  struct.measured.put(_key43, _val44);
                 }
                 iprot.readMapEnd();
               }
@@ -1289,13 +1640,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           case 51: // BLOCKED
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list38 = iprot.readListBegin();
-                struct.blocked = new java.util.ArrayList<java.lang.String>(_list38.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem39;
-                for (int _i40 = 0; _i40 < _list38.size; ++_i40)
+                org.apache.thrift.protocol.TList _list46 = iprot.readListBegin();
+                struct.blocked = new java.util.ArrayList<java.lang.String>(_list46.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem47;
+                for (int _i48 = 0; _i48 < _list46.size; ++_i48)
                 {
-                  _elem39 = iprot.readString();
-                  struct.blocked.add(_elem39);
+                  _elem47 = iprot.readString();
+                  struct.blocked.add(_elem47);
                 }
                 iprot.readListEnd();
               }
@@ -1308,6 +1659,50 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
             if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
               struct.storageHangs = iprot.readBool();
               struct.setStorageHangsIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 60: // FACTS
+            if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
+              {
+                org.apache.thrift.protocol.TMap _map49 = iprot.readMapBegin();
+                struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map49.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key50;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val51;
+                for (int _i52 = 0; _i52 < _map49.size; ++_i52)
+                {
+                  _key50 = iprot.readString();
+                  _val51 = iprot.readString();
+                  struct.facts.put(_key50, _val51);
+                }
+                iprot.readMapEnd();
+              }
+              struct.setFactsIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 61: // FACTS_AGE_MILLIS
+            if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+              struct.factsAgeMillis = iprot.readI64();
+              struct.setFactsAgeMillisIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 62: // CERTIFICATE_MILLIS
+            if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+              struct.certificateMillis = iprot.readI64();
+              struct.setCertificateMillisIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 63: // RENEWAL_DUE
+            if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+              struct.renewalDue = iprot.readBool();
+              struct.setRenewalDueIsSet(true);
             } else { 
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
@@ -1343,10 +1738,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter41 : struct.processes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter53 : struct.processes.entrySet())
             {
-              oprot.writeString(_iter41.getKey());
-              _iter41.getValue().write(oprot);
+              oprot.writeString(_iter53.getKey());
+              _iter53.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1358,10 +1753,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.notes.size()));
-            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter42 : struct.notes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter54 : struct.notes.entrySet())
             {
-              oprot.writeString(_iter42.getKey());
-              _iter42.getValue().write(oprot);
+              oprot.writeString(_iter54.getKey());
+              _iter54.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1383,10 +1778,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(MEASURED_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.measured.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter43 : struct.measured.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter55 : struct.measured.entrySet())
             {
-              oprot.writeString(_iter43.getKey());
-              _iter43.getValue().write(oprot);
+              oprot.writeString(_iter55.getKey());
+              _iter55.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1405,9 +1800,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(BLOCKED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.blocked.size()));
-            for (java.lang.String _iter44 : struct.blocked)
+            for (java.lang.String _iter56 : struct.blocked)
             {
-              oprot.writeString(_iter44);
+              oprot.writeString(_iter56);
             }
             oprot.writeListEnd();
           }
@@ -1417,6 +1812,36 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetStorageHangs()) {
         oprot.writeFieldBegin(STORAGE_HANGS_FIELD_DESC);
         oprot.writeBool(struct.storageHangs);
+        oprot.writeFieldEnd();
+      }
+      if (struct.facts != null) {
+        if (struct.isSetFacts()) {
+          oprot.writeFieldBegin(FACTS_FIELD_DESC);
+          {
+            oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.facts.size()));
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter57 : struct.facts.entrySet())
+            {
+              oprot.writeString(_iter57.getKey());
+              oprot.writeString(_iter57.getValue());
+            }
+            oprot.writeMapEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.isSetFactsAgeMillis()) {
+        oprot.writeFieldBegin(FACTS_AGE_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.factsAgeMillis);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetCertificateMillis()) {
+        oprot.writeFieldBegin(CERTIFICATE_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.certificateMillis);
+        oprot.writeFieldEnd();
+      }
+      if (struct.isSetRenewalDue()) {
+        oprot.writeFieldBegin(RENEWAL_DUE_FIELD_DESC);
+        oprot.writeBool(struct.renewalDue);
         oprot.writeFieldEnd();
       }
       oprot.writeFieldStop();
@@ -1468,7 +1893,19 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetStorageHangs()) {
         optionals.set(9);
       }
-      oprot.writeBitSet(optionals, 10);
+      if (struct.isSetFacts()) {
+        optionals.set(10);
+      }
+      if (struct.isSetFactsAgeMillis()) {
+        optionals.set(11);
+      }
+      if (struct.isSetCertificateMillis()) {
+        optionals.set(12);
+      }
+      if (struct.isSetRenewalDue()) {
+        optionals.set(13);
+      }
+      oprot.writeBitSet(optionals, 14);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -1478,20 +1915,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter45 : struct.processes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter58 : struct.processes.entrySet())
           {
-            oprot.writeString(_iter45.getKey());
-            _iter45.getValue().write(oprot);
+            oprot.writeString(_iter58.getKey());
+            _iter58.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetNotes()) {
         {
           oprot.writeI32(struct.notes.size());
-          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter46 : struct.notes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter59 : struct.notes.entrySet())
           {
-            oprot.writeString(_iter46.getKey());
-            _iter46.getValue().write(oprot);
+            oprot.writeString(_iter59.getKey());
+            _iter59.getValue().write(oprot);
           }
         }
       }
@@ -1504,10 +1941,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         {
           oprot.writeI32(struct.measured.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter47 : struct.measured.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter60 : struct.measured.entrySet())
           {
-            oprot.writeString(_iter47.getKey());
-            _iter47.getValue().write(oprot);
+            oprot.writeString(_iter60.getKey());
+            _iter60.getValue().write(oprot);
           }
         }
       }
@@ -1517,21 +1954,40 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetBlocked()) {
         {
           oprot.writeI32(struct.blocked.size());
-          for (java.lang.String _iter48 : struct.blocked)
+          for (java.lang.String _iter61 : struct.blocked)
           {
-            oprot.writeString(_iter48);
+            oprot.writeString(_iter61);
           }
         }
       }
       if (struct.isSetStorageHangs()) {
         oprot.writeBool(struct.storageHangs);
       }
+      if (struct.isSetFacts()) {
+        {
+          oprot.writeI32(struct.facts.size());
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter62 : struct.facts.entrySet())
+          {
+            oprot.writeString(_iter62.getKey());
+            oprot.writeString(_iter62.getValue());
+          }
+        }
+      }
+      if (struct.isSetFactsAgeMillis()) {
+        oprot.writeI64(struct.factsAgeMillis);
+      }
+      if (struct.isSetCertificateMillis()) {
+        oprot.writeI64(struct.certificateMillis);
+      }
+      if (struct.isSetRenewalDue()) {
+        oprot.writeBool(struct.renewalDue);
+      }
     }
 
     @Override
     public void read(org.apache.thrift.protocol.TProtocol prot, ServerDetails struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-      java.util.BitSet incoming = iprot.readBitSet(10);
+      java.util.BitSet incoming = iprot.readBitSet(14);
       if (incoming.get(0)) {
         struct.diskCapacity = iprot.readI64();
         struct.setDiskCapacityIsSet(true);
@@ -1542,32 +1998,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TMap _map49 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map49.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key50;
-          @org.apache.thrift.annotation.Nullable ProcessDetails _val51;
-          for (int _i52 = 0; _i52 < _map49.size; ++_i52)
+          org.apache.thrift.protocol.TMap _map63 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map63.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key64;
+          @org.apache.thrift.annotation.Nullable ProcessDetails _val65;
+          for (int _i66 = 0; _i66 < _map63.size; ++_i66)
           {
-            _key50 = iprot.readString();
-            _val51 = new ProcessDetails();
-            _val51.read(iprot);
-            struct.processes.put(_key50, _val51);
+            _key64 = iprot.readString();
+            _val65 = new ProcessDetails();
+            _val65.read(iprot);
+            struct.processes.put(_key64, _val65);
           }
         }
         struct.setProcessesIsSet(true);
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TMap _map53 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map53.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key54;
-          @org.apache.thrift.annotation.Nullable NoteDetails _val55;
-          for (int _i56 = 0; _i56 < _map53.size; ++_i56)
+          org.apache.thrift.protocol.TMap _map67 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map67.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key68;
+          @org.apache.thrift.annotation.Nullable NoteDetails _val69;
+          for (int _i70 = 0; _i70 < _map67.size; ++_i70)
           {
-            _key54 = iprot.readString();
-            _val55 = new NoteDetails();
-            _val55.read(iprot);
-            struct.notes.put(_key54, _val55);
+            _key68 = iprot.readString();
+            _val69 = new NoteDetails();
+            _val69.read(iprot);
+            struct.notes.put(_key68, _val69);
           }
         }
         struct.setNotesIsSet(true);
@@ -1582,16 +2038,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(6)) {
         {
-          org.apache.thrift.protocol.TMap _map57 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map57.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key58;
-          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val59;
-          for (int _i60 = 0; _i60 < _map57.size; ++_i60)
+          org.apache.thrift.protocol.TMap _map71 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map71.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key72;
+          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val73;
+          for (int _i74 = 0; _i74 < _map71.size; ++_i74)
           {
-            _key58 = iprot.readString();
-            _val59 = new ProcessMeasurement();
-            _val59.read(iprot);
-            struct.measured.put(_key58, _val59);
+            _key72 = iprot.readString();
+            _val73 = new ProcessMeasurement();
+            _val73.read(iprot);
+            struct.measured.put(_key72, _val73);
           }
         }
         struct.setMeasuredIsSet(true);
@@ -1603,13 +2059,13 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(8)) {
         {
-          org.apache.thrift.protocol.TList _list61 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.blocked = new java.util.ArrayList<java.lang.String>(_list61.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem62;
-          for (int _i63 = 0; _i63 < _list61.size; ++_i63)
+          org.apache.thrift.protocol.TList _list75 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.blocked = new java.util.ArrayList<java.lang.String>(_list75.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem76;
+          for (int _i77 = 0; _i77 < _list75.size; ++_i77)
           {
-            _elem62 = iprot.readString();
-            struct.blocked.add(_elem62);
+            _elem76 = iprot.readString();
+            struct.blocked.add(_elem76);
           }
         }
         struct.setBlockedIsSet(true);
@@ -1617,6 +2073,33 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (incoming.get(9)) {
         struct.storageHangs = iprot.readBool();
         struct.setStorageHangsIsSet(true);
+      }
+      if (incoming.get(10)) {
+        {
+          org.apache.thrift.protocol.TMap _map78 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map78.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key79;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val80;
+          for (int _i81 = 0; _i81 < _map78.size; ++_i81)
+          {
+            _key79 = iprot.readString();
+            _val80 = iprot.readString();
+            struct.facts.put(_key79, _val80);
+          }
+        }
+        struct.setFactsIsSet(true);
+      }
+      if (incoming.get(11)) {
+        struct.factsAgeMillis = iprot.readI64();
+        struct.setFactsAgeMillisIsSet(true);
+      }
+      if (incoming.get(12)) {
+        struct.certificateMillis = iprot.readI64();
+        struct.setCertificateMillisIsSet(true);
+      }
+      if (incoming.get(13)) {
+        struct.renewalDue = iprot.readBool();
+        struct.setRenewalDueIsSet(true);
       }
     }
   }

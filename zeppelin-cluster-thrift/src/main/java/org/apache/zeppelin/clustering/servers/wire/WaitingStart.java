@@ -811,14 +811,14 @@ public class WaitingStart implements org.apache.thrift.TBase<WaitingStart, Waiti
           case 6: // OBSTACLES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list18 = iprot.readListBegin();
-                struct.obstacles = new java.util.ArrayList<StartObstacle>(_list18.size);
-                @org.apache.thrift.annotation.Nullable StartObstacle _elem19;
-                for (int _i20 = 0; _i20 < _list18.size; ++_i20)
+                org.apache.thrift.protocol.TList _list26 = iprot.readListBegin();
+                struct.obstacles = new java.util.ArrayList<StartObstacle>(_list26.size);
+                @org.apache.thrift.annotation.Nullable StartObstacle _elem27;
+                for (int _i28 = 0; _i28 < _list26.size; ++_i28)
                 {
-                  _elem19 = new StartObstacle();
-                  _elem19.read(iprot);
-                  struct.obstacles.add(_elem19);
+                  _elem27 = new StartObstacle();
+                  _elem27.read(iprot);
+                  struct.obstacles.add(_elem27);
                 }
                 iprot.readListEnd();
               }
@@ -874,9 +874,9 @@ public class WaitingStart implements org.apache.thrift.TBase<WaitingStart, Waiti
         oprot.writeFieldBegin(OBSTACLES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.obstacles.size()));
-          for (StartObstacle _iter21 : struct.obstacles)
+          for (StartObstacle _iter29 : struct.obstacles)
           {
-            _iter21.write(oprot);
+            _iter29.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -907,9 +907,9 @@ public class WaitingStart implements org.apache.thrift.TBase<WaitingStart, Waiti
       oprot.writeI64(struct.untilMillis);
       {
         oprot.writeI32(struct.obstacles.size());
-        for (StartObstacle _iter22 : struct.obstacles)
+        for (StartObstacle _iter30 : struct.obstacles)
         {
-          _iter22.write(oprot);
+          _iter30.write(oprot);
         }
       }
     }
@@ -928,14 +928,14 @@ public class WaitingStart implements org.apache.thrift.TBase<WaitingStart, Waiti
       struct.untilMillis = iprot.readI64();
       struct.setUntilMillisIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list23 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.obstacles = new java.util.ArrayList<StartObstacle>(_list23.size);
-        @org.apache.thrift.annotation.Nullable StartObstacle _elem24;
-        for (int _i25 = 0; _i25 < _list23.size; ++_i25)
+        org.apache.thrift.protocol.TList _list31 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.obstacles = new java.util.ArrayList<StartObstacle>(_list31.size);
+        @org.apache.thrift.annotation.Nullable StartObstacle _elem32;
+        for (int _i33 = 0; _i33 < _list31.size; ++_i33)
         {
-          _elem24 = new StartObstacle();
-          _elem24.read(iprot);
-          struct.obstacles.add(_elem24);
+          _elem32 = new StartObstacle();
+          _elem32.read(iprot);
+          struct.obstacles.add(_elem32);
         }
       }
       struct.setObstaclesIsSet(true);

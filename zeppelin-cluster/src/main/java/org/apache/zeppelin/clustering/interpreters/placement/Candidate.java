@@ -121,7 +121,7 @@ public final class Candidate {
   }
 
   /** True if the server is online, and lacks only its first heartbeat or the end of a download. */
-  boolean isSoonReady() {
+  public boolean isSoonReady() {
     return server.state() == ServerState.ONLINE
         && (server.load().isEmpty() || notReady.startsWith(DOWNLOADING));
   }

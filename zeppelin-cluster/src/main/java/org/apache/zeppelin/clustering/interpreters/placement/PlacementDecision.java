@@ -72,6 +72,11 @@ public final class PlacementDecision {
     return shortages;
   }
 
+  /** True if only the end of another process of the same user would help. */
+  public boolean isLimitOfUser() {
+    return kind == Kind.REFUSED && !shortages.isEmpty();
+  }
+
   public Kind kind() {
     return kind;
   }

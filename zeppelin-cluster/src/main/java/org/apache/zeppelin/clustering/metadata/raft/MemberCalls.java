@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.security.cert.X509Certificate;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -13,6 +12,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.zeppelin.clustering.security.PeerNames;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,10 +24,9 @@ final class MemberCalls implements ServerInterceptor {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberCalls.class);
   private static final String OPEN = "groupInfo";
-  private static final long TELL_NANOS = 10_000_000_000L;
 
   private final Predicate<X509Certificate> admitted;
-  private final AtomicLong told = new AtomicLong(System.nanoTime() - TELL_NANOS);
+  private final Repeats repeats = new Repeats(System::nanoTime);
 
   MemberCalls(Predicate<X509Certificate> admitted) {
     this.admitted = admitted;
@@ -62,13 +61,12 @@ final class MemberCalls implements ServerInterceptor {
   }
 
   private void tell(String refusal, ServerCall<?, ?> call) {
-    long now = System.nanoTime();
-    long last = told.get();
-    if (now - last >= TELL_NANOS && told.compareAndSet(last, now)) {
-      LOG.warn(
-          "Call to the Raft port refused client={} reason={}",
-          call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
-          refusal);
-    }
+    Object client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    repeats
+        .admit(refusal)
+        .ifPresent(
+            more ->
+                LOG.warn(
+                    "Call to the Raft port refused client={} reason={}{}", client, refusal, more));
   }
 }

@@ -8,11 +8,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -40,6 +42,7 @@ public final class RaftMetadata implements Metadata {
   private final LeaderRouter router;
   private final Supplier<Optional<LeaderAnswers>> here;
   private final OperationMetrics commits = new OperationMetrics(System::nanoTime);
+  private volatile Operations operations = new Operations(System::nanoTime);
 
   /**
    * @param here answers queries while this server leads, otherwise empty
@@ -94,16 +97,27 @@ public final class RaftMetadata implements Metadata {
 
   private CompletableFuture<Result> measured(Supplier<CompletableFuture<Result>> commit) {
     long begin = commits.begin();
+    Operations.Attempt attempt = operations.begin(Operations.Kind.COMMIT, "");
     CompletableFuture<Result> result = plain(commit.get());
     result.whenComplete(
         (committed, failure) -> {
           if (failure == null) {
             commits.succeeded(begin);
+            attempt.succeeded();
           } else {
             commits.failed();
           }
+          // Other failures are refusals of one request.
+          if (failure instanceof MetadataUnavailableException) {
+            attempt.failed(failure);
+          }
         });
     return result;
+  }
+
+  /** Reports the outcomes of further commits to the health of this server. */
+  public void reportTo(Operations health) {
+    operations = health;
   }
 
   /** Commits by this server. Their durations include the way to the leader and back. */

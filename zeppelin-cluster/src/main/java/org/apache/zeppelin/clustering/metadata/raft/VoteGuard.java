@@ -12,6 +12,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
 final class VoteGuard implements ServerInterceptor {
 
   private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);
+
+  private final Repeats repeats = new Repeats(System::nanoTime);
   private static final String REQUEST_VOTE = "requestVote";
 
   private final BooleanSupplier logIsEmpty;
@@ -91,9 +94,13 @@ final class VoteGuard implements ServerInterceptor {
     if (mayVote(request)) {
       return Optional.empty();
     }
-    LOG.info(
-        "Vote refused, this server has no log yet candidate={}",
-        request.getServerRequest().getRequestorId().toStringUtf8());
+    String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+    repeats
+        .admit(candidate)
+        .ifPresent(
+            more ->
+                LOG.info(
+                    "Vote refused, this server has no log yet candidate={}{}", candidate, more));
     return Optional.of("This server has no log yet");
   }
 

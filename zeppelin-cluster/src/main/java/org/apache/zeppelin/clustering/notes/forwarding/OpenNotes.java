@@ -130,7 +130,8 @@ public final class OpenNotes implements AutoCloseable {
     VisitEndNotifier visitEnds =
         new VisitEndNotifier(servers, peers, executor, settings.get(Fixed.NOTE_CALL_MS));
     Views views = new Views(visitEnds::ended);
-    OwnerCalls calls = new OwnerCalls(owners, uses, peers, settings, nanoTicker);
+    OwnerCalls calls =
+        new OwnerCalls(owners, uses, peers, settings, servers.operations(), nanoTicker);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
     // One note at a time: a lost server may have owned hundreds of large notes.

@@ -2,11 +2,14 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.NoteUses;
@@ -37,9 +40,16 @@ final class OwnerCalls {
   private final Config settings;
   private final LongSupplier nanoTicker;
   private final OperationMetrics metrics;
+  private final Operations operations;
 
   OwnerCalls(
-      NoteOwners owners, NoteUses uses, Peers peers, Config settings, LongSupplier nanoTicker) {
+      NoteOwners owners,
+      NoteUses uses,
+      Peers peers,
+      Config settings,
+      Operations operations,
+      LongSupplier nanoTicker) {
+    this.operations = operations;
     this.owners = owners;
     this.uses = uses;
     this.peers = peers;
@@ -79,15 +89,18 @@ final class OwnerCalls {
    */
   <R> Optional<Answer<R>> call(String noteId, boolean repeatable, Call<R> call) throws IOException {
     long begin = metrics.begin();
+    Deque<Operations.Attempt> attempts = new ArrayDeque<>();
     try {
-      Optional<Answer<R>> answer = callUntil(begin, noteId, repeatable, call);
+      Optional<Answer<R>> answer = callUntil(begin, noteId, repeatable, call, attempts);
       if (answer.isPresent()) {
         metrics.succeeded(begin);
+        attempts.getLast().succeeded();
       }
       return answer;
     } catch (IOException | RuntimeException e) {
       if (!(e.getCause() instanceof RefusedException)) {
         metrics.failed();
+        Optional.ofNullable(attempts.peekLast()).ifPresent(last -> last.failed(e));
       }
       throw e;
     }
@@ -98,10 +111,19 @@ final class OwnerCalls {
     return metrics;
   }
 
+  /**
+   * @param attempts gets one element for each owner that is called
+   */
   private <R> Optional<Answer<R>> callUntil(
-      long begin, String noteId, boolean repeatable, Call<R> call) throws IOException {
+      long begin,
+      String noteId,
+      boolean repeatable,
+      Call<R> call,
+      Deque<Operations.Attempt> attempts)
+      throws IOException {
     long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.get(Fixed.USER_WAIT_MS));
     boolean certain = false;
+    String called = "";
     while (true) {
       if (!uses.enterAsThread(noteId)) {
         giveUp(end, owners.self(), null);
@@ -112,6 +134,10 @@ final class OwnerCalls {
         return Optional.empty();
       }
       String server = owner.get();
+      if (!server.equals(called)) {
+        called = server;
+        attempts.add(operations.begin(Operations.Kind.FORWARD, server));
+      }
       long left = TimeUnit.NANOSECONDS.toMillis(end - nanoTicker.getAsLong());
       try {
         return Optional.of(

@@ -18,10 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,8 @@ public final class NoteSaver implements AutoCloseable {
   private final NoteOwners owners;
   private final LocalNotes notes;
   private final ExecutorService executor;
+  private final Operations operations;
+  private final Repeats repeats = new Repeats(System::nanoTime);
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-save-ticks");
 
   /** Those that are not at rest. Guarded by this, like the states themselves. */
@@ -54,7 +58,9 @@ public final class NoteSaver implements AutoCloseable {
    * @param notes its saves must end in {@link #save}
    * @param executor has a thread for each save, because a large note must delay no other
    */
-  public NoteSaver(NoteOwners owners, LocalNotes notes, ExecutorService executor) {
+  public NoteSaver(
+      NoteOwners owners, LocalNotes notes, ExecutorService executor, Operations operations) {
+    this.operations = operations;
     this.owners = owners;
     this.notes = notes;
     this.executor = executor;
@@ -112,12 +118,27 @@ public final class NoteSaver implements AutoCloseable {
       throw new IOException(reason(e.getCause()), e.getCause());
     }
     try {
-      write(write);
+      counted(noteId, write);
     } catch (Throwable failure) {
       on(noteId, (state, effects) -> state.failed(failure, effects));
       throw failure;
     }
     on(noteId, SaveState::committed);
+  }
+
+  private void counted(String noteId, OwnerAction write) throws IOException {
+    try (Operations.Attempt attempt = operations.begin(Operations.Kind.SAVE, noteId)) {
+      try {
+        write(write);
+        attempt.succeeded();
+      } catch (IOException | RuntimeException | Error e) {
+        // Otherwise a user has removed the note, or another server has it.
+        if (isOpen(noteId)) {
+          attempt.failed(e);
+        }
+        throw e;
+      }
+    }
   }
 
   private static void write(OwnerAction write) throws IOException {
@@ -176,10 +197,20 @@ public final class NoteSaver implements AutoCloseable {
       flush(noteId);
       return Optional.empty();
     } catch (IOException e) {
-      LOGGER.warn("Changes not saved, retrying note={} reason={}", noteId, e.getMessage());
+      repeats
+          .admit(noteId)
+          .ifPresent(
+              more ->
+                  LOGGER.warn(
+                      "Changes not saved, retrying note={} reason={}{}",
+                      noteId,
+                      e.getMessage(),
+                      more));
       return Optional.of(e);
     } catch (RuntimeException | Error e) {
-      LOGGER.warn("Changes not saved, retrying note={}", noteId, e);
+      repeats
+          .admit(noteId)
+          .ifPresent(more -> LOGGER.warn("Changes not saved, retrying note={}{}", noteId, more, e));
       return Optional.of(e);
     }
   }

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.notes.saves.RequestContext.AfterSave;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.web.JsonDepth;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.common.Message;
@@ -42,6 +43,7 @@ public final class MessageRouter {
   private static final Map<String, AfterSave> AFTER_SAVE =
       Map.of("COMMIT_PARAGRAPH", AfterSave.NOTHING, "RUN_PARAGRAPH", AfterSave.RUNS);
 
+  private final Repeats repeats = new Repeats(System::nanoTime);
   private final ZeppelinConfiguration configuration;
   private final Function<MessageHead, Optional<TicketContainer.Entry>> tickets;
   private final Browsers browsers;
@@ -297,14 +299,26 @@ public final class MessageRouter {
     String sentence = reason.getMessage() == null ? reason.toString() : reason.getMessage();
     PageTurn turn = contexts.current().turn();
     if (reason instanceof NotPermittedException) {
-      LOGGER.info("Message refused browser={} reason={}", socket, sentence);
+      repeats
+          .admit(sentence)
+          .ifPresent(
+              more ->
+                  LOGGER.info("Message refused browser={} reason={}{}", socket, sentence, more));
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
       turn.refused(sentence);
     } else if (reason instanceof RefusalException) {
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
       turn.refused("");
     } else if (turn.failed(sentence)) {
-      LOGGER.info("Message not handled, the page keeps it browser={} reason={}", socket, sentence);
+      repeats
+          .admit(sentence)
+          .ifPresent(
+              more ->
+                  LOGGER.info(
+                      "Message not handled, the page keeps it browser={} reason={}{}",
+                      socket,
+                      sentence,
+                      more));
     } else {
       LOGGER.warn("Message not handled browser={}", socket, reason);
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));

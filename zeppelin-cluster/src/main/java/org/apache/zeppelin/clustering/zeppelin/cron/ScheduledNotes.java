@@ -165,6 +165,16 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     return local.schedules();
   }
 
+  /** The user of each schedule, by note id. Blocks. */
+  public Map<String, String> users() {
+    return local.users();
+  }
+
+  /** Like {@link #users}, as of a few seconds ago; empty without logins. Does not block. */
+  public Map<String, String> knownUsers() {
+    return local.knownUsers();
+  }
+
   /** Runs at the beginning of each second of the cluster's time. */
   private void tick() {
     ScheduleClock clock = servers.scheduleClock();

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.zone.ZoneOffsetTransition;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.ExposedSchedules;
 import org.apache.zeppelin.clustering.cron.FiringChange;
@@ -261,8 +263,17 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     }
   }
 
-  /** Updates the list for the command {@code doctor}. */
-  void listExposed() {
+  /** The user of each schedule, by note id. Reads the notes whose schedule has changed. */
+  Map<String, String> users() {
+    return exposed.users(paths());
+  }
+
+  /** Like {@link #users}, as of a few seconds ago. Does not block. */
+  Map<String, String> knownUsers() {
+    return exposed.knownUsers();
+  }
+
+  private Map<String, String> paths() {
     Map<String, String> paths = new HashMap<>();
     for (String noteId : scheduled()) {
       String path = notes.getNotesInfo().get(noteId);
@@ -270,8 +281,13 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         paths.put(noteId, path);
       }
     }
+    return paths;
+  }
+
+  /** Updates the list for the command {@code doctor}. */
+  void listExposed() {
     try {
-      exposed.update(services.config().get(Settings.DIR), paths, services.metadata().local());
+      exposed.update(services.config().get(Settings.DIR), paths(), services.metadata().local());
     } catch (IOException e) {
       LOGGER.warn("List of schedules for doctor not written reason={}", e.toString());
     }
@@ -317,35 +333,77 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   }
 
   /**
-   * If the clocks were set forward in this period, returns one run for each schedule of which
-   * Quartz drops firings. The run has only its note, the time of the change, and the reason.
+   * If the clocks were changed in this period, returns one run for each schedule of which Quartz
+   * drops firings. The run has only its note, its time, and the reason.
    */
   static List<Run> omitted(
       Supplier<List<Schedule>> schedules, TimeZone timeZone, Instant after, Instant until) {
     List<Run> missed = new ArrayList<>();
     ZoneOffsetTransition change = timeZone.toZoneId().getRules().nextTransition(after);
-    if (change == null || !change.isGap() || change.getInstant().isAfter(until)) {
+    if (change == null || change.getInstant().isAfter(until)) {
       return missed;
     }
-    long begin = change.getInstant().toEpochMilli();
-    long end = begin + change.getDuration().toMillis();
-    Instant before = change.getInstant().minusSeconds(1);
-    TimeZone unchanged = TimeZone.getTimeZone(change.getOffsetBefore());
     for (Schedule schedule : schedules.get()) {
-      long omitted = next(schedule.expression(), unchanged, before);
-      long actual = next(schedule.expression(), timeZone, before);
-      // An hourly schedule loses nothing: it fires at the same instant, as 03:30 instead of 02:30.
-      if (omitted >= begin && omitted < end && (actual == 0 || actual > omitted)) {
-        String reason =
-            "The change to daylight saving time has omitted "
-                + LocalTime.ofInstant(Instant.ofEpochMilli(omitted), change.getOffsetBefore())
-                + " in "
-                + timeZone.getID()
-                + ". Run the note manually if you need this run";
-        missed.add(Run.builder("", schedule.noteId()).dueMillis(begin).error(reason).build());
-      }
+      Run.Builder run = Run.builder("", schedule.noteId());
+      (change.isGap()
+              ? inGap(schedule.expression(), timeZone, change, run)
+              : inOverlap(schedule.expression(), timeZone, change, run))
+          .ifPresent(missed::add);
     }
     return missed;
+  }
+
+  private static Optional<Run> inGap(
+      String cron, TimeZone zone, ZoneOffsetTransition change, Run.Builder run) {
+    long begin = change.getInstant().toEpochMilli();
+    // An hourly schedule loses nothing: it fires at the same instant, as 03:30 instead of 02:30.
+    return dropped(cron, zone, change, change.getInstant())
+        .map(
+            time ->
+                "The change to daylight saving time has omitted "
+                    + LocalTime.ofInstant(time, change.getOffsetBefore())
+                    + " in "
+                    + zone.getID()
+                    + ". Run the note manually if you need this run")
+        .map(reason -> run.dueMillis(begin).error(reason).build());
+  }
+
+  /** Quartz fires only when the repeated hour passes for the second time. */
+  private static Optional<Run> inOverlap(
+      String cron, TimeZone zone, ZoneOffsetTransition change, Run.Builder run) {
+    Duration length = change.getDuration().abs();
+    Instant begin = change.getInstant().minus(length);
+    // A nightly run is only late. A schedule that also fires in the hours around has a pause.
+    boolean frequent =
+        Stream.of(begin.minus(Duration.ofHours(1)), change.getInstant())
+            .allMatch(hour -> unchanged(cron, change, hour, Duration.ofHours(1)).isPresent());
+    String reason =
+        "The end of daylight saving time has repeated the time from "
+            + change.getDateTimeAfter().toLocalTime()
+            + " to "
+            + change.getDateTimeBefore().toLocalTime()
+            + " in "
+            + zone.getID()
+            + ". The note had no run when it passed for the first time";
+    return dropped(cron, zone, change, begin)
+        .filter(any -> frequent)
+        .map(time -> run.dueMillis(time.toEpochMilli()).error(reason).build());
+  }
+
+  /** The first firing that Quartz drops, from this time on and for the length of the change. */
+  private static Optional<Instant> dropped(
+      String cron, TimeZone zone, ZoneOffsetTransition change, Instant from) {
+    long actual = next(cron, zone, from.minusSeconds(1));
+    return unchanged(cron, change, from, change.getDuration().abs())
+        .filter(time -> actual == 0 || actual > time.toEpochMilli());
+  }
+
+  /** The first firing in this period if the clocks were not changed. */
+  private static Optional<Instant> unchanged(
+      String cron, ZoneOffsetTransition change, Instant from, Duration length) {
+    long first = next(cron, TimeZone.getTimeZone(change.getOffsetBefore()), from.minusSeconds(1));
+    return Optional.of(Instant.ofEpochMilli(first))
+        .filter(time -> first != 0 && time.isBefore(from.plus(length)));
   }
 
   /** Returns 0 if the schedule has no further firing. */

@@ -13,6 +13,7 @@ import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches.Launch;
@@ -21,6 +22,8 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Identifies the process that calls this server's event port, and checks whether it may make the
@@ -29,6 +32,8 @@ import org.apache.zeppelin.interpreter.thrift.RegisterInfo;
 @TouchesZeppelin("check what interpreter processes call")
 public final class EventGuard {
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(EventGuard.class);
+
   /** Methods of the event service that declare no exception in Thrift. */
   private static final Set<String> UNDECLARED = Set.of("getAllLibraryMetadatas", "getLibrary");
 
@@ -36,7 +41,7 @@ public final class EventGuard {
   private final Launches launches;
   private final CallerIdentity identity;
   private final EventRules rules;
-  private final RefusalLog refusals;
+  private final Repeats refusals;
 
   /**
    * @param processes the entries of all processes in the cluster
@@ -57,7 +62,7 @@ public final class EventGuard {
     this.identity =
         new CallerIdentity(new LocalSockets(), launches, processes, new Machine(settings));
     this.rules = new EventRules(launches, runs, mayRun, users);
-    this.refusals = new RefusalLog(nanoTicker);
+    this.refusals = new Repeats(nanoTicker);
   }
 
   /**
@@ -105,7 +110,16 @@ public final class EventGuard {
   /** Logs the refusal of a call and returns the error for the process. */
   TException refused(String method, Verdict verdict) {
     String reason = verdict.refusal().orElseThrow();
-    refusals.log(method, verdict.caller(), reason);
+    refusals
+        .admit(method + reason)
+        .ifPresent(
+            more ->
+                LOGGER.warn(
+                    "Event call refused method={} caller={} reason=\"{}\"{}",
+                    method,
+                    verdict.caller(),
+                    reason,
+                    more));
     String message = "The server refuses " + method + ": " + reason;
     return UNDECLARED.contains(method)
         ? new TApplicationException(TApplicationException.INTERNAL_ERROR, message)

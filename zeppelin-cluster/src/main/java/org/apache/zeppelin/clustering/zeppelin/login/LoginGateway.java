@@ -12,24 +12,29 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.session.InvalidSessionException;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.login.ApiTokens;
 import org.apache.zeppelin.clustering.login.CallbackRequest;
 import org.apache.zeppelin.clustering.login.ExpiringCache;
+import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
 import org.apache.zeppelin.clustering.login.SharedLogins;
 import org.apache.zeppelin.clustering.login.StatusRequest;
+import org.apache.zeppelin.clustering.login.WatchedRealm;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageHead;
 import org.apache.zeppelin.clustering.zeppelin.release.TicketEntries;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -65,6 +70,8 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   private final ScheduledExecutorService sweeping;
   private final Metadata metadata;
   private final LoginSockets sockets;
+  private final Operations operations;
+  private final Repeats repeats = new Repeats(System::nanoTime);
 
   /** Result of the ticket check for the message that the thread handles. */
   private static final class Checked {
@@ -116,6 +123,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             elapsed);
     this.sweeping = DaemonThreads.scheduler("cluster-logins");
     this.metadata = services.metadata();
+    this.operations = services.servers().operations();
     this.sockets = new LoginSockets(left, sweeping);
   }
 
@@ -131,7 +139,11 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
         logins.sweep();
       }
     } catch (RuntimeException e) {
-      LOGGER.info("Expired logins not removed, will retry: {}", e.toString());
+      repeats
+          .admit("sweep")
+          .ifPresent(
+              more ->
+                  LOGGER.info("Expired logins not removed, will retry: {}{}", e.toString(), more));
     }
   }
 
@@ -140,6 +152,11 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     sweeping.shutdownNow();
     currentRoles.close();
     accounts.close();
+  }
+
+  @Override
+  public void shiroStarts(SecurityManager security) {
+    WatchedRealm.watchAll(security, operations);
   }
 
   @Override
@@ -225,6 +242,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       throw new IllegalStateException("An API token cannot get a ticket");
     }
     given.set(logins.obtainTicket(user, roles, session()));
+    LockedOutUsers.remove(metadata, user);
     return TicketEntries.entry(placeholder, user, new HashSet<>(roles));
   }
 

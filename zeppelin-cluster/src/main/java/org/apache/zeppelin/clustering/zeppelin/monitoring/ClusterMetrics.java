@@ -18,6 +18,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -118,6 +119,27 @@ public final class ClusterMetrics {
           "disk",
           disk);
     }
+  }
+
+  /**
+   * @param certificate the time until this server's certificate expires; empty without TLS
+   */
+  public void health(Operations operations, Supplier<Optional<Duration>> certificate) {
+    for (Operations.Kind kind : Operations.Kind.values()) {
+      gauge(
+          "operation.failing",
+          "1 if this operation keeps failing on this server",
+          () ->
+              operations.failing().stream().anyMatch(it -> it.getOperation().equals(kind.word()))
+                  ? 1
+                  : 0,
+          "operation",
+          kind.word());
+    }
+    gauge(
+        "certificate.remaining.seconds",
+        "Time until the certificate of this server expires, infinite without TLS",
+        () -> seconds(certificate.get()));
   }
 
   public void processes(ProcessMetrics processes) {

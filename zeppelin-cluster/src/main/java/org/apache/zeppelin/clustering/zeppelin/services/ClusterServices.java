@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,9 +50,11 @@ import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ListedMembers;
 import org.apache.zeppelin.clustering.servers.LostServers;
 import org.apache.zeppelin.clustering.servers.MemberControl;
+import org.apache.zeppelin.clustering.servers.PeerProbe;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
@@ -98,6 +101,7 @@ public final class ClusterServices {
       DaemonThreads.scheduler("cluster-members-file");
 
   private final ScheduledExecutorService drainTimer = DaemonThreads.scheduler("cluster-drain-file");
+  private final ScheduledExecutorService probeTimer = DaemonThreads.scheduler("cluster-probe");
   private volatile boolean joined;
   private volatile boolean storageFenced;
 
@@ -127,6 +131,8 @@ public final class ClusterServices {
                 config.get(Settings.PROCESSES_MAX)),
             config);
     servers.followDisk(metadataServer::disk);
+    metadata.reportTo(servers.operations());
+    tls.ifPresent(own -> servers.details().add(details -> addCertificate(own, details)));
     File disk = config.get(Settings.DIR).toFile();
     servers
         .details()
@@ -174,6 +180,15 @@ public final class ClusterServices {
           service.serve(own.rpc());
           servers.heartbeats().reportNotes(own::state);
         });
+  }
+
+  private static void addCertificate(ClusterTls tls, ServerDetails details) {
+    details.setCertificateMillis(tls.remaining().toMillis()).setRenewalDue(tls.isRenewalDue());
+  }
+
+  /** The time until this server's certificate expires; empty without TLS. */
+  public Optional<Duration> certificateRemaining() {
+    return tls.map(ClusterTls::remaining);
   }
 
   /** Returns why load balancers should send no users to this server; empty if they should. */
@@ -309,6 +324,9 @@ public final class ClusterServices {
    */
   public void openSession() {
     directoryChecked.thenRun(servers::start);
+    PeerProbe probe = new PeerProbe(servers, new Peers(metadata, clients), clients);
+    DaemonThreads.repeat(
+        probeTimer, probe, PeerProbe.PERIOD_MILLIS, PeerProbe.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -326,6 +344,7 @@ public final class ClusterServices {
   }
 
   private void lost(String server) {
+    servers.operations().forget();
     connector.ifPresent(c -> c.cut(server));
     tunnels.ifPresent(t -> t.cut(server));
   }
@@ -424,6 +443,7 @@ public final class ClusterServices {
   public void close() {
     membersTimer.shutdownNow();
     drainTimer.shutdownNow();
+    probeTimer.shutdownNow();
     metadataServer.stepDown();
     rpc.close();
     leader.close();

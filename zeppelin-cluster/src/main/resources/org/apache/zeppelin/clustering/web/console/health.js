@@ -43,4 +43,16 @@ const statement = ({level, title, effect, steps, link}) =>
       link && h('p', null, h('a', {href: ROOT}, link)),
       steps && steps.length > 0 && h('ol', null, steps.map(step => h('li', null, step)))));
 
-export const health = all => all.map(statement);
+const BACKUP = /^The last good backup of (.+) is (.+) old\.$/;
+
+/** Good news besides the verdict, such as backups, is one small line. */
+export function health(all) {
+  const calm = all.slice(1).filter(({level}) => level === 'ok');
+  const backups = calm.filter(({title}) => BACKUP.test(title)).map(({title}) => title.replace(BACKUP, '$2 ago on $1'));
+  return [
+    all.filter(one => !calm.includes(one)).map(statement),
+    calm.length > 0 && h('p', {class: 'quiet calm', title: [...new Set(calm.map(({effect}) => effect))].join(' ')},
+      backups.length > 0 && `Last good backup: ${backups.join(', ')}. `,
+      calm.filter(({title}) => !BACKUP.test(title)).map(({title}) => `${title} `))
+  ];
+}

@@ -117,3 +117,7 @@ refresh();
 // The page also says for how long the server has been silent.
 setInterval(render, INTERVAL_MILLIS);
 document.addEventListener('visibilitychange', refresh);
+document.addEventListener('sorted', () => {
+  render();
+  below.refresh();
+});

@@ -2,7 +2,7 @@
 import {h} from './dom.js';
 import {folder, noteLink} from './bar.js';
 import {icon} from './icons.js';
-import {cell, head, row, table} from './table.js';
+import {cell, head, row, sorted, table, valued} from './table.js';
 import {count} from './words.js';
 
 const COLUMNS = ['Note', 'Owner server', 'Who looks at it', 'What runs'];
@@ -14,7 +14,8 @@ export function notes({status, names, matches, limit, rest}) {
     row(`note ${note.id}`, null,
       head(noteLink(note), ' ', h('small', null, folder(note))),
       status.admin && cell('owner', names(note.owner)),
-      cell('browsers', note.browsers ? count(note.browsers, 'browser') : 'Nobody'),
-      note.runs ? cell('use', icon('run'), count(note.runs, 'paragraph')) : cell('use none', 'Nothing'))).filter(matches);
-  return [table(status.admin ? 'notes' : 'notes own', columns, limit(rows)), rest(rows, 'Nobody has a note open.')];
+      valued(note.browsers || 0, cell('browsers', note.browsers ? count(note.browsers, 'browser') : 'Nobody')),
+      valued(note.runs || 0, note.runs ? cell('use', icon('run'), count(note.runs, 'paragraph')) : cell('use none', 'Nothing')))).filter(matches);
+  const kind = status.admin ? 'notes' : 'notes own';
+  return [table(kind, columns, limit(sorted(kind, columns, rows))), rest(rows, 'Nobody has a note open.')];
 }

@@ -2,8 +2,8 @@
 import {h} from './dom.js';
 import {name, noteLink} from './bar.js';
 import {icon} from './icons.js';
-import {action, cell, head, number, row, table} from './table.js';
-import {ago, count, duration, gigabytes, list, percent, since, untilThen} from './words.js';
+import {action, cell, head, number, row, sorted, table, valued} from './table.js';
+import {ago, count, duration, list, percent, since, size, untilThen} from './words.js';
 
 const COLUMNS = ['Interpreter', 'Used by', 'Server', '#Processor', '#Memory', 'Last used', ''];
 
@@ -89,8 +89,8 @@ function processRow(process, view) {
         icon('next'), h('span', null, h('b', null, process.setting), ` for ${scope(process)}`))),
       cell('used', usedBy(process, status.notes)),
       cell('place', place(process, names)),
-      number('', 'cpu', processor(process, status.servers || [])),
-      number('', 'size', process.memoryUsed > 0 && `${gigabytes(process.memoryUsed)} GB`),
+      valued(process.cpuUsed, number('', 'cpu', processor(process, status.servers || []))),
+      valued(process.memoryUsed, number('', 'size', process.memoryUsed > 0 && size(process.memoryUsed))),
       cell('use', use(process)),
       cell('acts', works && process.stopTime && action('Keep', () => ask.keep(process)), mayAct && running && [
         action('Restart', () => ask.restart(process)),
@@ -127,8 +127,8 @@ export const withoutWaiting = status => status.processes.filter(process =>
 
 function sums({warm, warmMemory, idle, idleMemory, warmStarts, warmUses}) {
   const parts = [
-    warm > 0 && `Warm: ${warm} with ${gigabytes(warmMemory)} GB.`,
-    idle > 0 && `Idle: ${idle} with ${gigabytes(idleMemory)} GB.`,
+    warm > 0 && `Warm: ${warm} with ${size(warmMemory)}.`,
+    idle > 0 && `Idle: ${idle} with ${size(idleMemory)}.`,
     warmStarts > 0 && `${count(warmStarts, 'warm start')}, ${warmUses} used.`
   ].filter(Boolean);
   return parts.length > 0 && h('p', {class: 'more', id: 'unused'}, parts.join(' '));
@@ -136,9 +136,9 @@ function sums({warm, warmMemory, idle, idleMemory, warmStarts, warmUses}) {
 
 export function processes(view) {
   const {status, names, matches, limit} = view;
-  const sorted = withoutWaiting(status).sort((a, b) =>
+  const usual = withoutWaiting(status).sort((a, b) =>
     (a.server || '').localeCompare(b.server || '', 'en', {numeric: true}) || a.interpreterGroupId.localeCompare(b.interpreterGroupId));
-  const rows = sorted.map(process => processRow(process, view)).filter(([first]) => matches(first));
+  const rows = sorted('processes', COLUMNS, usual.map(process => processRow(process, view)).filter(([first]) => matches(first)));
   return [
     table('processes', COLUMNS, [(status.waiting || []).map(start => waitingRow(start, view)).filter(matches), limit(rows)]),
     view.rest(rows, 'No interpreter process runs.'),

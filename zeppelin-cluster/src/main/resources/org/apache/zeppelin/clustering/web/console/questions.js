@@ -118,12 +118,11 @@ export function questions(status, names, refresh) {
     drain(server) {
       const own = status.processes.filter(process => process.server === server.id);
       const others = list(servers.filter(other => other.state === 'ONLINE' && other !== server).map(other => names(other.id)), 'or');
-      const left = voters.filter(other => works(other) && other !== server).length;
       ask({
         title: `Drain ${names(server.id)}?`,
         lines: [
           `Its ${count(server.noteCount || 0, 'open note')} will move to ${others}. Users do not notice. A note in which something runs moves when that has ended.`,
-          `When it is empty, you can stop it. ${server.role === 'voter' ? afterwards(voters.length, left) : ''}`],
+          server.stop?.verdict === 'unsafe' ? `Do not stop it afterwards: ${server.stop.reason}.` : 'This page then says when you can stop it.'],
         content: h('fieldset', null,
           h('legend', null, own.length === 0 ? 'What happens to its processes?' : `What happens to its processes (${list(own.map(title))})?`),
           choice('processes', 'stay', true, 'They go on', 'To restart Zeppelin while the machine stays on. Nobody loses anything.'),

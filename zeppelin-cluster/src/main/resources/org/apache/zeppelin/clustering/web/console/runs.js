@@ -5,7 +5,7 @@ import {LoggedOut, Refused, call, path} from './api.js';
 import {ROOT, folder, name, noteLink} from './bar.js';
 import {ask} from './dialogs.js';
 import {icon} from './icons.js';
-import {action, cell, head, row, table} from './table.js';
+import {action, cell, head, isSorted, row, sorted, table, valued} from './table.js';
 import {age, ago, count, duration, list, since, untilThen} from './words.js';
 
 const COLUMNS = ['Note', 'Next run', 'Last runs', 'State', ''];
@@ -70,15 +70,15 @@ const next = note => !note.cron ? h('small', null, 'No schedule') : [
 function history(note, {status, names}) {
   const runs = [...unfinished(note), ...note.history];
   const seconds = run => Math.max(0, run.end ? (Date.parse(run.end) - Date.parse(run.start)) / 1000 : age(run.start));
-  return runs.length === 0 ? 'The note has no runs yet.' : table('history',
-    ['Due', 'Start', 'Duration', 'Started by', ...status.admin ? ['Server'] : [], 'Outcome'],
+  const columns = ['Due', 'Start', 'Duration', 'Started by', ...status.admin ? ['Server'] : [], 'Outcome'];
+  return runs.length === 0 ? 'The note has no runs yet.' : table('history', columns, sorted('history', columns,
     runs.map(run => row(`run ${run.id}`, null,
       head(clock(run.due)),
-      cell('start', run.start && new Date(run.start).toLocaleTimeString()),
-      cell('duration', run.start && duration(seconds(run))),
+      valued(Date.parse(run.start), cell('start', run.start && new Date(run.start).toLocaleTimeString())),
+      valued(seconds(run), cell('duration', run.start && duration(seconds(run)))),
       cell('by', TRIGGERS[run.trigger], run.user && [' ', h('small', null, 'as ', h('bdi', null, run.user))]),
       status.admin && cell('place', list([run.server, ...run.continuedOn].map(names), 'then')),
-      cell('result', h('div', {class: 'state'}, mark(run.outcome), h('div', null, outcome(run), reason(run)))))));
+      cell('result', h('div', {class: 'state'}, mark(run.outcome), h('div', null, outcome(run), reason(run))))))));
 }
 
 /** Keeps the answer of the server for the tab. Calls the function when there is something new to show. */
@@ -111,6 +111,10 @@ export function runs(changed) {
     const rows = selection !== null;
     try {
       const query = new URLSearchParams({...selection || {limit: 0}, ...only !== 'all' && {only}});
+      if (rows && isSorted('runs')) {
+        // The first rows in the user's order can be anywhere in the server's.
+        query.delete('limit');
+      }
       const {body} = await call('GET', `runs?${query}`);
       const shown = body.notes.some(note => note.id === open);
       detail = shown ? (await call('GET', path('runs', open))).body : null;
@@ -156,7 +160,7 @@ export function runs(changed) {
             onclick: () => choose({open: open ? null : note.id})}, icon('next')),
           h('div', null, noteLink(note), h('small', null, folder(note))))),
         cell('next', next(note)),
-        cell('last', marks(note)),
+        valued(note.outcomes.filter(one => one === 'failed' || one === 'missed').length, cell('last', marks(note))),
         cell('now', states.length > 0 ? states.map(state) : h('small', null, 'No run yet')),
         cell('acts', note.mayRun && view.works && !problem && (note.running.length > 0
           ? action('Cancel', () => cancel(note, note.running[0]))
@@ -176,7 +180,7 @@ export function runs(changed) {
           h('button', {class: 'btn', 'aria-pressed': String(chosen.only === only), onclick: () => choose({only})},
             `${text} `, h('b', null, answer.counts[only])))),
       rows && h('div', {id: 'run-list'},
-        table('runs', COLUMNS, answer.notes.map(note => noteRows(note, view))),
+        table('runs', COLUMNS, view.limit(sorted('runs', COLUMNS, answer.notes.map(note => noteRows(note, view))))),
         view.rest({length: answer.matching}, answer.counts.all > 0 ? 'There is no such note.' : 'No note has a schedule or has run as a whole.'))
     ];
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import {h} from './dom.js';
 import {icon} from './icons.js';
-import {action, cell, head, number, row, table} from './table.js';
-import {ago, gigabytes, percent, since} from './words.js';
+import {action, cell, head, number, row, sorted, table, valued} from './table.js';
+import {ago, percent, since, size} from './words.js';
 import {addressOf} from './questions.js';
 
 const SAMPLES = 40;
@@ -24,7 +24,7 @@ function state(server, majority) {
       : h('small', {class: 'error'}, 'Does not answer');
   }
   return h('small', null,
-    !majority && 'Cannot save. ',
+    !majority ? 'Cannot save. ' : server.failing && 'Operations fail. ',
     server.drain ? 'Being drained' : 'Up ',
     !server.drain && (since(server.startTime) || ''),
     majority && !server.drain && server.release && `, release ${server.release}`);
@@ -32,7 +32,7 @@ function state(server, majority) {
 
 const iconOf = (server, majority) =>
   server.state === 'OFFLINE' ? icon('error', 'error')
-    : !majority ? icon('warning', 'warning')
+    : !majority || server.failing ? icon('warning', 'warning')
     : server.drain ? icon('drain', 'info') : icon('ok', 'ok');
 
 function actions(server, servers, ask) {
@@ -58,11 +58,12 @@ function serverRow(server, {status, names, ask, mayAct}) {
       server.leader && works && status.majority && h('span', {class: 'tag'}, 'Leader'),
       server.role === 'listener' && h('span', {class: 'tag'}, 'No vote'),
       h('br'), state(server, status.majority)))),
-    cell('load', chart(server.cpuSamples || []), works && h('b', null, percent(server.cpuUsed, server.cpuCapacity))),
-    cell('memory', works && server.memoryCapacity > 0 && [
+    valued(server.cpuUsed / server.cpuCapacity,
+      cell('load', chart(server.cpuSamples || []), works && h('b', null, percent(server.cpuUsed, server.cpuCapacity)))),
+    valued(server.memoryUsed, cell('memory', works && server.memoryCapacity > 0 && [
       h('i', {fill: percent(server.memoryUsed, server.memoryCapacity)}),
-      `${gigabytes(server.memoryUsed)} of ${gigabytes(server.memoryCapacity)} GB`]),
-    number('Disk free', '', works && server.diskCapacity > 0 && `${gigabytes(server.diskFree)} GB`),
+      `${size(server.memoryUsed)} of ${size(server.memoryCapacity)}`])),
+    valued(server.diskFree, number('Disk free', '', works && server.diskCapacity > 0 && size(server.diskFree))),
     number('Notes', '', server.noteCount),
     number('Processes', '', server.machineProcesses ?? server.processes),
     cell('acts',
@@ -73,4 +74,4 @@ function serverRow(server, {status, names, ask, mayAct}) {
 export const servers = view =>
   h('section', {id: 'servers'},
     h('h2', null, 'Servers'),
-    table('servers', COLUMNS, view.status.servers.map(server => serverRow(server, view))));
+    table('servers', COLUMNS, sorted('servers', COLUMNS, view.status.servers.map(server => serverRow(server, view)))));

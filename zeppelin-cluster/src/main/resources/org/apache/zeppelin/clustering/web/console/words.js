@@ -3,6 +3,7 @@
 import {h} from './dom.js';
 
 const UNITS = [['day', 86_400, 172_800], ['h', 3_600, 3_600], ['min', 60, 60], ['s', 1, 0]];
+const SIZES = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'];
 let ahead = 0;
 
 /** Takes over the clock of the server, from which all times come. */
@@ -27,10 +28,12 @@ export const ago = time => since(time, ' ago');
 export const count = (number, noun) =>
   `${number} ${noun}${number === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`;
 
-export const gigabytes = bytes => {
-  const value = bytes / 2 ** 30;
-  return value >= 100 || Number.isInteger(value) ? value.toFixed(0) : value.toFixed(1);
-};
+/** Returns the size in its largest unit: "72 MB", "1.8 GB". */
+export function size(bytes) {
+  const unit = Math.min(SIZES.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  const value = bytes / 1024 ** unit;
+  return `${value.toFixed(value < 10 && unit > 0 ? 1 : 0)} ${SIZES[unit]}`;
+}
 
 export const percent = (part, whole) => whole ? `${Math.round(part / whole * 100)}%` : '';
 

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
@@ -40,7 +41,7 @@ public class PageTurnTest {
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
   private final ExecutorService savers = mock(ExecutorService.class);
-  private final NoteSaver saves = new NoteSaver(owners, notes, savers);
+  private final NoteSaver saves = new NoteSaver(owners, notes, savers, new Operations(() -> 0));
   private final List<String> receipts = new CopyOnWriteArrayList<>();
   private Map<String, Object> stored = Map.of();
   private Note note;

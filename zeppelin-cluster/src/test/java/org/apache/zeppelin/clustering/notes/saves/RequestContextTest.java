@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -58,7 +59,8 @@ public class RequestContextTest {
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
   private final NoteSaver saver =
-      new NoteSaver(owners, notes, MoreExecutors.newDirectExecutorService());
+      new NoteSaver(
+          owners, notes, MoreExecutors.newDirectExecutorService(), new Operations(() -> 0));
   private final List<String> stored = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private String text = "";

@@ -109,13 +109,36 @@ public class ZeppelinCronTest {
             });
   }
 
+  /** Compares the history with the firings that the timetable really has. */
+  @Test
+  public void aFrequentSchedulePausesWhenDaylightSavingEndsAndTheHistorySaysSo() {
+    TimeZone berlin = TimeZone.getTimeZone("Europe/Berlin");
+    Instant begin = AUTUMN.minusSeconds(3_600);
+    for (String cron : List.of("0 0/5 * * * ?", "0 0 * * * ?", "* * * * * ?")) {
+      Timetable timetable = new Timetable();
+      List<Long> fired = new ArrayList<>();
+      for (long time = begin.toEpochMilli() - 60_000;
+          time < AUTUMN.toEpochMilli();
+          time += 30_000) {
+        timetable.advance(Map.of("N", cron), berlin, time, (note, due) -> fired.add(due));
+      }
+      assertTrue(cron, fired.stream().allMatch(time -> time < begin.toEpochMilli()));
+      List<Run> missed = pass(AUTUMN, cron);
+      assertEquals(cron, 1, missed.size());
+      assertEquals(begin.toEpochMilli(), missed.get(0).dueMillis());
+      assertTrue(missed.get(0).error().contains("from 02:00 to 03:00 in Europe/Berlin"));
+    }
+  }
+
   @Test
   public void otherSchedulesMissNothing() {
     for (String cron :
         List.of("0 30 * * * ?", "* * * * * ?", "0 0 3 * * ?", "59 59 1 * * ?", "0 0 2 ? * MON")) {
       assertEquals(cron, List.of(), pass(SPRING, cron));
     }
-    assertEquals(List.of(), pass(AUTUMN, "0 30 2 * * ?"));
+    for (String cron : List.of("0 30 2 * * ?", "0 0/5 2 * * ?", "0 0 0/2 * * ?", "0 0 3 * * ?")) {
+      assertEquals(cron, List.of(), pass(AUTUMN, cron));
+    }
   }
 
   /** Checks as often as the timer, from a second before the change to a second after it. */

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.idle.IdleMetrics;
 import org.apache.zeppelin.clustering.interpreters.ProcessMetrics;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
@@ -65,6 +66,7 @@ public class ClusterMetricsTest {
             List.of());
     metrics.servers(() -> status, () -> true, () -> 2, commits);
     metrics.disks(DiskState.NOTES::equals);
+    metrics.health(new Operations(now::get), () -> Optional.of(Duration.ofHours(1)));
     metrics.notes(() -> 5, () -> 6, new OperationMetrics(now::get));
     metrics.processes(new ProcessMetrics(now::get));
     metrics.unused(new IdleMetrics(), mock(WarmProcesses.class));
@@ -101,6 +103,7 @@ public class ClusterMetricsTest {
     commits.failed();
     System.gc();
     assertValue("zeppelin_cluster_members", 3);
+    assertValue("zeppelin_cluster_certificate_remaining_seconds", 3_600);
     assertValue("zeppelin_cluster_disk_hanging{disk=\"notes\",}", 1);
     assertValue("zeppelin_cluster_disk_hanging{disk=\"metadata\",}", 0);
     assertValue("zeppelin_cluster_reachable_members", 2);

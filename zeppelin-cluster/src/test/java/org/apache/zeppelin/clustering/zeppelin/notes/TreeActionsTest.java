@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -147,7 +148,10 @@ public class TreeActionsTest {
             Optional.of(files),
             storage,
             new NoteSaver(
-                mock(NoteOwners.class), mock(LocalNotes.class), mock(ExecutorService.class)),
+                mock(NoteOwners.class),
+                mock(LocalNotes.class),
+                mock(ExecutorService.class),
+                new Operations(() -> 0)),
             member);
   }
 

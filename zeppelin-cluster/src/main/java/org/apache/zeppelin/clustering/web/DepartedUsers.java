@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.zeppelin.clustering.hooks.ClusterRest;
+import org.apache.zeppelin.clustering.login.LockedOutUsers;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.web.Statement.Level;
+import org.apache.zeppelin.clustering.words.Words;
+
+/**
+ * Locks users out, and finds and ends the schedules that still run with their rights and stored
+ * credentials. Administrators get only the ids of these notes, which can be private. Thread-safe.
+ */
+public final class DepartedUsers {
+
+  private static final int MOST_LISTED = 20;
+  private static final String END = "DELETE /api/cluster/schedules/NOTE ends a schedule.";
+
+  /** The logins and the schedules of the cluster. */
+  public interface Cluster {
+    /** Ends all logins and API tokens of the user, and returns their number. Blocks. */
+    int endLogins(String user);
+
+    /** The user of each schedule, by note id. Blocks. */
+    Map<String, String> scheduleUsers();
+
+    /** Like {@link #scheduleUsers}, as of a few seconds ago. Does not block. */
+    Map<String, String> knownScheduleUsers();
+
+    /** Lets Zeppelin handle a call on the owner of its note. Blocks. */
+    ClusterRest.Answer ask(ClusterRest.Call call);
+  }
+
+  private final Metadata metadata;
+  private final Cluster cluster;
+
+  public DepartedUsers(Metadata metadata, Cluster cluster) {
+    this.metadata = metadata;
+    this.cluster = cluster;
+  }
+
+  /** Succeeds also without a login: the removal of the account can have ended them all. Blocks. */
+  Outcome lockOut(String user) {
+    int ended = cluster.endLogins(user);
+    Set<String> notes =
+        new TreeSet<>(Maps.filterValues(cluster.scheduleUsers(), user::equals).keySet());
+    String message = "User " + user + " had " + Words.count(ended, "login") + ".";
+    if (!notes.isEmpty()) {
+      LockedOutUsers.add(metadata, user);
+      message += " " + scheduledNotes(notes.size()) + " as this user. " + END;
+    }
+    return Outcome.done(message, Map.of("logins", ended, "schedules", notes));
+  }
+
+  private static String scheduledNotes(int number) {
+    return Words.count(number, "scheduled note") + (number == 1 ? " still runs" : " still run");
+  }
+
+  /** Removes the schedule of a note, whoever may read the note. Blocks. */
+  Outcome endSchedule(String noteId) throws IOException {
+    String user = cluster.scheduleUsers().get(noteId);
+    if (user == null) {
+      return Outcome.missing("There is no scheduled note " + noteId);
+    }
+    // Zeppelin accepts this only from an owner. The audit log has the administrator's request.
+    String owner =
+        Blocking.await(metadata.get(Keys.permission(noteId)))
+            .flatMap(entry -> entry.getValue().getPermission().getOwners().stream().findFirst())
+            .orElse(user);
+    String path = "notebook/cron/" + URLEncoder.encode(noteId, StandardCharsets.UTF_8);
+    ClusterRest.Answer answer =
+        cluster.ask(new ClusterRest.Call(owner, "DELETE", path, new byte[0], null, null));
+    if (answer.status() != 200) {
+      throw new IOException("The schedule was not ended: " + answer.json());
+    }
+    return Outcome.done("Note " + noteId + " has no schedule any more.", null);
+  }
+
+  /** Only the steps name users and notes. Does not block. */
+  Optional<Statement> health(MetadataView view) {
+    Map<String, String> left =
+        new TreeMap<>(
+            Maps.filterValues(
+                cluster.knownScheduleUsers(), user -> LockedOutUsers.has(view, user)));
+    if (left.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> steps = new ArrayList<>();
+    left.entrySet().stream()
+        .limit(MOST_LISTED)
+        .forEach(each -> steps.add("Note " + each.getKey() + " runs as " + each.getValue() + "."));
+    steps.add(END + " An owner of the note can also set it again, as another user.");
+    steps.add("If the user keeps the account, the next login ends this warning.");
+    return Optional.of(
+        Statement.of(
+            Level.WARNING,
+            scheduledNotes(left.size()) + " as a user who is locked out.",
+            "These runs have the rights and the stored credentials of that user.",
+            steps.toArray(new String[0])));
+  }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.login.TokenRefusals;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
+import org.apache.zeppelin.clustering.web.Statement.Level;
+
+/**
+ * Collects the statements about the health of the cluster from all their sources. Thread-safe; does
+ * not block.
+ */
+public final class HealthReport {
+
+  /** A server that stays away for longer after a drain needs attention. */
+  private static final Duration RESTART = Duration.ofMinutes(5);
+
+  private final InstallHealth install = new InstallHealth();
+  private final Servers servers;
+  private final Optional<OwnStorage> storage;
+  private final Supplier<List<Run>> lateRuns;
+  private final Timeline timeline;
+  private final DepartedUsers departed;
+  private final StoredCredentials credentials;
+  private final long drainWaitMillis;
+
+  /**
+   * @param storage empty if the servers share a storage
+   * @param lateRuns returns the runs that are overdue or wait too long; must not block
+   * @param drainWaitMillis how long a drained server keeps what is in use
+   */
+  public HealthReport(
+      Servers servers,
+      Optional<OwnStorage> storage,
+      Supplier<List<Run>> lateRuns,
+      Timeline timeline,
+      DepartedUsers departed,
+      StoredCredentials credentials,
+      long drainWaitMillis) {
+    this.departed = departed;
+    this.credentials = credentials;
+    this.servers = servers;
+    this.storage = storage;
+    this.lateRuns = lateRuns;
+    this.timeline = timeline;
+    this.drainWaitMillis = drainWaitMillis;
+  }
+
+  /**
+   * Returns at least one statement. The first is the verdict.
+   *
+   * @param admin false leaves out addresses, steps and backups
+   * @param now wall clock
+   */
+  List<Statement> of(ClusterStatus status, MetadataStatus raft, boolean admin, long now) {
+    Collection<String> ids = new ArrayList<>(raft.servers());
+    ids.add(servers.id());
+    Map<String, String> names = admin ? ServerNames.hosts(ids) : ServerNames.numbers(ids);
+    Map<String, String> members = new HashMap<>(names);
+    members.keySet().removeIf(id -> !raft.members().contains(id));
+    HealthInput input =
+        HealthInput.of(
+                status,
+                servers.id(),
+                names,
+                raft.members(),
+                Set.copyOf(raft.missing()),
+                drainWaitMillis,
+                now)
+            .withDisks(raft.disks(), id -> names.getOrDefault(id, "a former member"))
+            .withRestarting(restarting(status, names));
+    List<Statement> health = new ArrayList<>(Health.of(input, further(status, members)));
+    if (!status.majority()) {
+      // Only this server's own state is known, and it can be the cause.
+      health.addAll(
+          FailureHealth.certificates(Map.of(names.get(servers.id()), servers.details().present())));
+    }
+    if (!raft.foreign().isEmpty()) {
+      List<String> foreign =
+          raft.foreign().stream()
+              .map(id -> names.getOrDefault(id, "A server"))
+              .collect(Collectors.toList());
+      health.add(0, Health.foreign(names.get(servers.id()), foreign, status.majority()));
+    }
+    return admin
+        ? withBackups(health, names, now)
+        : health.stream().map(Statement::withoutSteps).collect(Collectors.toList());
+  }
+
+  /** Known causes come before their effects. */
+  private List<Statement> further(ClusterStatus status, Map<String, String> members) {
+    List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
+    further.addAll(Health.accounts(TokenRefusals.usersByServer(status.metadata()), members));
+    further.addAll(
+        ClockHealth.of(status.loads(), members, servers.scheduleClock().now().isPresent()));
+    further.addAll(Health.lateRuns(lateRuns.get()));
+    int waiting = status.loads().stream().mapToInt(ServerLoad::getWaitingSize).sum();
+    if (waiting > 0) {
+      further.add(Health.waitingStarts(waiting));
+    }
+    departed.health(status.metadata()).ifPresent(further::add);
+    credentials.health(members.getOrDefault(servers.id(), "This server")).ifPresent(further::add);
+    Map<String, ServerDetails> reports = new TreeMap<>();
+    Map<String, List<FailingOperation>> failing = new HashMap<>();
+    for (ServerLoad load : status.loads()) {
+      String id = load.getServer();
+      if (members.containsKey(id) && status.metadata().get(Keys.server(id)).isPresent()) {
+        Optional.ofNullable(load.getDetails()).ifPresent(it -> reports.put(members.get(id), it));
+        Optional.ofNullable(load.getLoad().getFailing()).ifPresent(it -> failing.put(id, it));
+      }
+    }
+    // A new leader has no reports yet, and one of release 0.2.0 does not pass them on.
+    failing.put(servers.id(), servers.operations().failing());
+    boolean changing = status.servers().stream().anyMatch(server -> server.drain().isPresent());
+    DifferenceHealth.of(reports, changing).ifPresent(further::add);
+    further.addAll(ReachHealth.of(reports));
+    further.addAll(FailureHealth.certificates(reports));
+    further.addAll(FailureHealth.of(failing, members));
+    return further;
+  }
+
+  /** The names of the servers that were drained and stopped a moment ago, or are starting. */
+  private Set<String> restarting(ClusterStatus status, Map<String, String> names) {
+    // By the leader's clock, like the time of the stop. A new leader has no report for a moment.
+    long now = status.loads().stream().mapToLong(ServerLoad::getHeardMillis).max().orElse(0);
+    Set<String> ids = new HashSet<>(timeline.stoppedAfterDrain(now - RESTART.toMillis()));
+    if (servers.isStarting()) {
+      ids.add(servers.id());
+    }
+    return ids.stream().filter(names::containsKey).map(names::get).collect(Collectors.toSet());
+  }
+
+  /** Heartbeats do not have the plain copy, so each server reports only its own. */
+  private List<Statement> withBackups(List<Statement> health, Map<String, String> names, long now) {
+    String self = names.get(servers.id());
+    List<Statement> all = new ArrayList<>(health);
+    storage.ifPresent(
+        own -> own.backups().forEach(report -> all.add(BackupHealth.of(report, names, now))));
+    storage
+        .flatMap(OwnStorage::plainCopyProblem)
+        .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
+    storage
+        .flatMap(OwnStorage::mirror)
+        .ifPresent(
+            mirror -> {
+              GitMirror.State last = mirror.state();
+              String server = names.getOrDefault(last.server(), last.server());
+              all.add(BackupHealth.mirror(mirror.delay(), server, last.failure()));
+            });
+    if (all.stream().anyMatch(statement -> statement.level() == Level.WARNING)) {
+      all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));
+    }
+    all.sort(Comparator.comparing(Statement::level));
+    return all;
+  }
+}

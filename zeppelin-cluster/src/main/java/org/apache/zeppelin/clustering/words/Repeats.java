@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.words;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Lets a log line that repeats pass once a minute. Lines with many different keys cannot fill the
+ * log either. Thread-safe.
+ */
+public final class Repeats {
+
+  private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final int MAX_KEYS = 100;
+
+  private final LongSupplier nanoTicker;
+  private final int burst;
+  private final Map<String, Line> lines = new HashMap<>();
+
+  private static final class Line {
+    private long seen;
+    private long passed;
+    private long passes;
+    private long leftOut;
+  }
+
+  /**
+   * @param burst how many lines of a key pass at once, after a minute without any
+   */
+  public Repeats(LongSupplier nanoTicker, int burst) {
+    this.nanoTicker = nanoTicker;
+    this.burst = burst;
+  }
+
+  public Repeats(LongSupplier nanoTicker) {
+    this(nanoTicker, 1);
+  }
+
+  /**
+   * Returns empty if the line must be left out. Otherwise returns a text for its end, which counts
+   * the lines that were left out.
+   *
+   * @param key the same for all repetitions
+   */
+  public synchronized Optional<String> admit(String key) {
+    long now = nanoTicker.getAsLong();
+    lines.values().removeIf(line -> now - line.seen > MINUTE_NANOS);
+    Line line =
+        lines.computeIfAbsent(
+            lines.size() < MAX_KEYS || lines.containsKey(key) ? key : "", any -> new Line());
+    line.seen = now;
+    if (line.passes >= burst && now - line.passed < MINUTE_NANOS) {
+      line.leftOut++;
+      return Optional.empty();
+    }
+    String more =
+        line.leftOut == 0 ? "" : " (and " + line.leftOut + " more since the last such line)";
+    line.passes++;
+    line.passed = now;
+    line.leftOut = 0;
+    return Optional.of(more);
+  }
+}
